@@ -87,7 +87,7 @@ pub struct HandIn {
     pub course: Option<NamedCourse>,
     /// The learner names in any other hand-in files from which this learner restored work.
     pub restored_from: Vec<String>,
-    /// A backup of the learner's ungraded work.
+    /// The learner's ungraded work in a backup file, and only their results outside lessons in a hand-in.
     pub backup: Backup,
     /// The edition and parts of the module that were assigned. `None` for a course without a module marker, and
     /// in files older than version 4.
@@ -189,7 +189,6 @@ impl HandIn {
         self.progress.retain(&is_kept);
         self.drafts.retain(|draft| is_kept(&draft.lesson));
         self.programs.retain(|program| course.has_exercise(&program.exercise));
-        self.backup.keep_only(course);
     }
 
     /// Parses a hand-in file. Text after `end` that is not a backup, such as an email signature, is ignored.

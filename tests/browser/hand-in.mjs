@@ -34,6 +34,12 @@ export async function savedHandIn(sheet) {
   return saved(isAsked ? button(sheet, "Save without a number") : save);
 }
 
+/**
+ * Saves a backup from the open dialog.
+ * @param {import("playwright-core").Locator} sheet
+ */
+export const savedBackup = (sheet) => saved(button(sheet, "Save a backup"));
+
 /** Clicks the answer labelled `words` and waits for the feedback. */
 export async function answer(page, words) {
   await button(page, words).click();

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
 import { code } from "./editor.mjs";
-import { answer, openHandIn, restore, saved, savedHandIn } from "./hand-in.mjs";
+import { answer, openHandIn, restore, saved, savedBackup, savedHandIn } from "./hand-in.mjs";
 import { ALL, CLI, openPage, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
 import { GAP } from "./solutions.mjs";
@@ -173,8 +173,11 @@ pageTest("restoring the ladder, dares, practice, exams and figures into an empty
   for (const name of ["Now fix it", "leave", "highest", "Test the fix"]) await button(page, name).first().click();
   const cured = (page) => page.getByRole("link", { name: "The oven, bug found in the fewest moves, fixed" });
   await cured(page).waitFor();
-  const { text } = await save(page, "Ada");
-  await dialog(page, "Hand in").getByText(/contains .* diagrams\. .* puzzles, the shop game, the Lab, practice problems and mock exams\. It does not contain your settings, .* a teacher’s drafts/).waitFor();
+  const handedIn = await save(page, "Ada");
+  assert.deepEqual(handedIn.text.match(/^item .*/gm), ["item practised-lamport", "item puzzle-oven", "item puzzle-oven/moves"]);
+  const { name, text } = await savedBackup(dialog(page, "Hand in"));
+  assert.equal(name, "Ada.backup.txt");
+  assert.equal(grade({ "a.txt": handedIn.text }), grade({ "a.txt": text }));
   await screenshot("backup");
 
   const other = await openPage(at("#play"));
@@ -322,7 +325,7 @@ pageTest("an assignment has a worksheet but no answer key", at("#teach/key/falla
   await eventually.equal(() => page.locator("a[href^='#teach/key']").count(), 0);
 });
 
-pageTest("when storage is full, the page offers a hand-in that contains the learner's name and work", at("#thruster/silence"), async ({ page }) => {
+pageTest("when storage is full, the page offers a backup that contains the learner's name and work", at("#thruster/silence"), async ({ page }) => {
   await page.evaluate(() => {
     Storage.prototype.setItem = () => {
       throw new DOMException("full", "QuotaExceededError");
@@ -333,10 +336,35 @@ pageTest("when storage is full, the page offers a hand-in that contains the lear
   await (await editor(page)).fill("// written here");
   await page.locator("#write").getByText(/storage is full/).waitFor();
   await closeEditor(page);
-  await button(page.locator(".notice"), "Hand in").click();
+  await button(page.locator(".notice"), "Save a backup").click();
   await page.getByLabel("Your name").fill("Ada");
   await page.getByLabel("Student number").fill("1815");
-  assert.match((await saved(button(page, "Save the file"))).text, /\nname Ada\nnumber 1815\n[^]*silence\+ answer 3[^]*written here/);
+  assert.match((await savedBackup(dialog(page, "Hand in"))).text, /\nname Ada\nnumber 1815\n[^]*silence\+ answer 3[^]*written here/);
+});
+
+pageTest("an assignment's and a task's hand-in omit diagrams, and a backup has the work outside the course", at("#course", WEEK), async ({ page }) => {
+  await restore(page, "lightcone-hand-in 4\nname Ada\nnumber 1\nlesson thruster\n- silence+ answer 3\nend\nlightcone-backup 1\nitem figure-1\n| 1\n| draw\n| P [private]\nbackup-end\n");
+  for (const [hash, shown] of [["#course", /^Your points: 0 of/], ["#task-paxos-oslo", /^Faults: 0/]]) {
+    await page.keyboard.press("Escape");
+    await go(page, hash);
+    await page.locator("main").getByText(shown).first().waitFor();
+    const sheet = await openHandIn(page);
+    const { text } = await savedHandIn(sheet);
+    assert.deepEqual([/private/.test(text), /lesson thruster/.test(text)], [false, hash !== "#course"]);
+    assert.match((await savedBackup(sheet)).text, /lesson thruster[^]*P \[private\]/);
+  }
+});
+
+pageTest("a backup needs no name, and restoring another student's file leaves the name and number alone", at("#course"), async ({ page }) => {
+  const sheet = await openHandIn(page);
+  const unnamed = await savedBackup(sheet);
+  assert.equal(unnamed.name, "lightcone.backup.txt");
+  await sheet.getByLabel("Your name").fill("Other Person");
+  for (const text of [unnamed.text, "lightcone-hand-in 4\nname Ada\nnumber 007\nend\n"]) {
+    await page.keyboard.press("Escape");
+    await restore(page, text);
+  }
+  assert.deepEqual(await page.evaluate(() => [localStorage["lightcone-name"], localStorage["lightcone-student-number"] ?? ""]), ["Other Person", ""]);
 });
 
 pageTest("a double click saves the hand-in once", at("#thruster/silence"), async ({ page }) => {

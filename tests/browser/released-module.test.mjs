@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { firstUnlessExtended } from "./extended.mjs";
-import { openHandIn, savedHandIn } from "./hand-in.mjs";
+import { openHandIn, savedBackup } from "./hand-in.mjs";
 import { BLANK, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
 import { eventually } from "./words.mjs";
@@ -37,8 +37,8 @@ pageTest("the link to each ready course lists its lessons", { guided: true, ...B
   }
 });
 
-pageTest("stored work on the ready course is handed in again", { ...STORED, query: lines("course-links.txt")[0] }, async ({ page }) => {
-  const { text } = await savedHandIn(await openHandIn(page));
+pageTest("stored work on the ready course is saved again", { ...STORED, query: lines("course-links.txt")[0] }, async ({ page }) => {
+  const { text } = await savedBackup(await openHandIn(page));
   // The format's version and the learner's current step may differ.
   const [written, released] = [text, fixture("page.hand-in.txt")].map((file) => file.replaceAll("- >", "- ").split("\n").slice(1));
   // A lesson that the learner has not begun counts in its newest edition.

@@ -12,7 +12,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { strFromU8, unzipSync } from "fflate";
 import { code } from "./editor.mjs";
-import { answer, openHandIn, savedHandIn } from "./hand-in.mjs";
+import { answer, openHandIn, savedBackup, savedHandIn } from "./hand-in.mjs";
 import { ALL, BLANK, CLI, DIST, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
 import { MOUNT } from "./serve.mjs";
@@ -382,12 +382,12 @@ function teachersFiles(release) {
   return Object.fromEntries(names.map((name) => [name.endsWith(".md") ? `lessons/${name}` : name, folder + name]));
 }
 
-pageTest("solved problems, an earlier edition's work, a drawn figure and a dare open, and are handed in", profile(storage("d223fa9d"), BLANK), async ({ context, another }) => {
+pageTest("solved problems, an earlier edition's work, a drawn figure and a dare open, and are saved again", profile(storage("d223fa9d"), BLANK), async ({ context, another }) => {
   await beside(context, teachersFiles("d223fa9d"));
   const page = await another({ hash: "#problems/personal" });
   const go = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
   await page.locator(".problem.is-right").waitFor();
-  const text = (await handIn(page)).replaceAll("- >", "- ").split("\n");
+  const text = (await savedBackup(await openHandIn(page))).text.replaceAll("- >", "- ").split("\n");
   const released = lines("d223fa9d/page.hand-in.txt").slice(1).map((line) => line.replace("- >", "- "));
   assert.deepEqual(released.filter((line) => !text.includes(line)), []);
   await page.keyboard.press("Escape");
@@ -410,14 +410,14 @@ pageTest("solved problems, an earlier edition's work, a drawn figure and a dare 
   await page.getByText(/^Task 2 of/).waitFor();
 });
 
-pageTest("the stored ladder, day challenge score, exams, unfinished work and figures load and are handed in", profile(storage("9f7210a0"), BLANK), async ({ context, another }) => {
+pageTest("the stored ladder, day challenge score, exams, unfinished work and figures load and are saved again", profile(storage("9f7210a0"), BLANK), async ({ context, another }) => {
   await beside(context, teachersFiles("9f7210a0"));
   const page = await another({ hash: "#step/oven" });
   const go = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
   const moves = () => page.locator(".game-event").count();
   for (const name of [/^The oven, bug found in the fewest moves, fixed$/, /^The payment, bug found$/]) await page.getByRole("link", { name }).waitFor();
   await eventually.equal(moves, 2);
-  const text = (await handIn(page)).replaceAll("- >", "- ").split("\n");
+  const text = (await savedBackup(await openHandIn(page))).text.replaceAll("- >", "- ").split("\n");
   const released = lines("9f7210a0/page.hand-in.txt").slice(1).map((line) => line.replace("- >", "- "));
   assert.deepEqual(released.filter((line) => !text.includes(line)), []);
   await page.keyboard.press("Escape");
@@ -455,7 +455,7 @@ pageTest("stored puzzle rounds, a custom fix and a classroom exam load, and the 
   await beside(context, teachersFiles("2acc4a78"));
   const page = await another({ hash: "#course" });
   const go = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
-  const text = (await handIn(page)).replaceAll("- >", "- ").split("\n");
+  const text = (await savedBackup(await openHandIn(page))).text.replaceAll("- >", "- ").split("\n");
   const released = lines("2acc4a78/page.hand-in.txt").slice(1).map((line) => line.replace("- >", "- "));
   assert.deepEqual(released.filter((line) => !text.includes(line)), []);
   await page.keyboard.press("Escape");
@@ -472,9 +472,9 @@ pageTest("stored puzzle rounds, a custom fix and a classroom exam load, and the 
 
 const MODULE = { query: lines("e12f675f/course-links.txt")[0] };
 
-pageTest("a link with a module marker counts the stored records and exercises, and hands them in again", profile(storage("e12f675f"), MODULE), async ({ page }) => {
+pageTest("a link with a module marker counts the stored records and exercises, and saves them again", profile(storage("e12f675f"), MODULE), async ({ page }) => {
   await page.getByText(/\b29 of 97\b/).first().waitFor();
-  const text = (await handIn(page)).replaceAll("- >", "- ").split("\n");
+  const text = (await savedBackup(await openHandIn(page))).text.replaceAll("- >", "- ").split("\n");
   const released = lines("e12f675f/page.hand-in.txt").slice(1).map((line) => line.replace("- >", "- "));
   // A lesson that the learner has not begun counts in its newest edition.
   const isExpected = (line) => !line.startsWith("edition ") || released.includes(`lesson ${line.split(" ")[1]}`);

@@ -11,7 +11,7 @@ use crate::kit::words::say;
 use crate::shell::host::{Host, Request};
 
 /// Returns a view of the warning that work is not being saved, because storage is blocked or full.
-/// `has_ways_out` allows buttons for handing in or sharing the work instead. Every screen shows this warning.
+/// `has_ways_out` allows buttons for backing up or sharing the work instead. Every screen shows this warning.
 /// The exercise dialog repeats it, because it covers the screen.
 pub(crate) fn unstored(host: Host, has_ways_out: bool) -> impl Fn() -> Vec<El> {
     // Do not warn when embedded, because many browsers block storage in all cross-site iframes.
@@ -39,7 +39,7 @@ pub(crate) fn unstored(host: Host, has_ways_out: bool) -> impl Fn() -> Vec<El> {
         };
         let ways = has_ways.then(|| {
             let ways =
-                [open(Dialog::HandIn, say!("hand-in.title")), open(Dialog::Share, say!("notices.share"))];
+                [open(Dialog::HandIn, say!("backup.save")), open(Dialog::Share, say!("notices.share"))];
             el("div").class("row").children(ways)
         });
         let notice = notice(says.trim_end(), true, ways, move || is_dismissed.set(true));

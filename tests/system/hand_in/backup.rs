@@ -7,7 +7,6 @@ use lightcone_app::hand_in::MAX_BYTES;
 use lightcone_app::hand_in::backup::{Backup, Store};
 use lightcone_app::play::{Dares, Playground};
 use lightcone_app::storage_keys::Key;
-use lightcone_course::lesson::syllabus::{Course, List};
 
 use super::*;
 
@@ -224,18 +223,58 @@ fn backup_is_excluded_from_scorm_suspend_data() {
     assert_eq!(work.pack(4_096 - 13).expect("it fits"), plain.pack(4_096 - 13).expect("it fits"));
 }
 
+/// Returns the part of `browser` that a hand-in holds.
+fn results(browser: &Browser) -> Backup {
+    Backup::of_results(&|key| browser.get(&key.name()))
+}
+
 #[test]
-fn backup_for_an_assignment_omits_work_on_unassigned_lessons() {
-    let lost = |course: Course| {
-        let mut work = hand_in(&browser(&WORK));
-        work.keep_only(course);
-        let found = restored(Browser::default(), &work.write()).items;
-        Vec::from_iter(WORK.iter().map(|(key, _)| *key).filter(|key| !found.contains_key(*key)))
+fn hand_in_has_results_but_no_diagrams_programs_or_exams() {
+    let mut work = hand_in(&Browser::default());
+    work.backup = results(&browser(&[&WORK[..], &[("rescues", "")]].concat()));
+    assert!(!HandIn::read(&work.write()).expect("a hand-in").backup.is_partial);
+    let found = restored(Browser::default(), &work.write()).items;
+    assert_eq!(Vec::from_iter(found.keys()), ["practised-lamport", "puzzle-oven", "puzzle-oven/moves"]);
+}
+
+#[test]
+fn hand_in_keeps_each_result_that_a_released_backup_gave() {
+    use lightcone_app::hand_in::module::{TaskState, tasks};
+    use lightcone_app::next::path;
+
+    let states = |work: &HandIn| {
+        let items = path::parts().into_iter().flat_map(|part| part.items);
+        Vec::from_iter(items.flat_map(|item| tasks(item, work, &[], false)).map(|task| task.state))
     };
-    let assignment = |id: &str| Course::new(&List::parse(&format!("title: Week 1\n{id}")), &[], &|_| None);
-    assert_eq!(lost(Course::default()), [""; 0]);
-    assert_eq!(lost(assignment("chain")), ["unfinished-übung-1/oven", "write-lamport-before"]);
-    assert_eq!(lost(assignment("herd")), ["unfinished-übung-1/oven", "program-300", "write-lamport-before"]);
+    for release in ["2acc4a78", "60d23731", "e12f675f"] {
+        let text = std::fs::read_to_string(format!("tests/released/data/{release}/page.hand-in.txt"));
+        let (text, mut work) = (text.expect("a fixture"), HandIn::default());
+        work.backup = HandIn::read(&text).expect("a hand-in").backup;
+        let before = states(&work);
+        work.backup = results(&restored(Browser::default(), &text));
+        assert!(before.iter().any(|state| *state != TaskState::Open), "{release}");
+        assert_eq!(states(&work), before, "{release}");
+    }
+}
+
+#[test]
+fn restoring_never_mixes_the_names_and_numbers_of_two_people() {
+    use lightcone_app::hand_in::identity::Identity;
+
+    let identity = |(name, number): (&str, &str)| Identity { name: name.into(), number: number.into() };
+    for (own, file, wanted) in [
+        (("", " "), ("Yue Li", "007"), ("Yue Li", "007")),
+        (("li, yue", ""), ("Yue Li", "007"), ("li, yue", "007")),
+        (("", "００７"), ("Yue Li", "007"), ("Yue Li", "００７")),
+        (("Other Person", ""), ("Yue Li", "007"), ("Other Person", "")),
+        (("Yu Li", ""), ("Yue Li", "007"), ("Yu Li", "")),
+        (("Yu Li", ""), ("", "007"), ("Yu Li", "")),
+        (("", "8"), ("Yue Li", "007"), ("", "8")),
+        (("", "8"), ("Yue Li", ""), ("", "8")),
+        (("Yue Li", "8"), ("Yue Li", "007"), ("Yue Li", "8")),
+    ] {
+        assert_eq!(identity(own).completed_from(&identity(file)), identity(wanted), "{own:?} {file:?}");
+    }
 }
 
 #[test]

@@ -1,6 +1,7 @@
-//! The ungraded work in a hand-in: puzzle progress, dares, practice, exams, figures and programs.
+//! The ungraded work in a backup file: puzzle progress, dares, practice, exams, figures and programs.
 //!
-//! The backup holds the key-value pairs of the browser's storage. `storage_keys` says which are included.
+//! The backup holds the key-value pairs of the browser's storage. `storage_keys` says which are included. A file for
+//! the teacher has only [the results that a grader reads](Backup::of_results).
 
 mod code;
 mod draft;
@@ -10,7 +11,6 @@ mod text;
 use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_analysis::practice::Kind;
-use lightcone_course::lesson::syllabus::Course;
 use lightcone_course::lesson::syllabus::single_puzzles::SinglePuzzle;
 
 pub use self::code::RestoredCode;
@@ -18,6 +18,9 @@ use self::draft::{DRAW, Draft};
 use crate::hand_in::{HandIn, MAX_BYTES};
 use crate::puzzle::marks;
 use crate::storage_keys::{self, EARLIER_FIGURE, Key, MergePolicy, TABLE};
+
+/// The file name suffix of a backup.
+pub const EXTENSION: &str = ".backup.txt";
 
 /// Access to the browser's key-value storage. Keys omit the `lightcone-` prefix.
 pub trait Store {
@@ -75,6 +78,7 @@ impl Backup {
         }
         let mut backup = Self::default();
         backup.items.extend(keys.iter().filter_map(|key| Some((key.name(), stored(key)?))));
+        backup.items.retain(|_, value| !value.trim().is_empty());
         backup
     }
 
@@ -84,33 +88,6 @@ impl Backup {
 
     fn drafts(&self) -> impl Iterator<Item = (&str, Draft<'_>)> {
         self.items.iter().filter_map(|(key, value)| Some((key.as_str(), draft(key, value)?)))
-    }
-
-    /// Removes the work on lessons and exercises outside `course`, if the course is a teacher's assignment.
-    /// Programs written for the standalone puzzles (the Step screen) belong to no lesson, and are kept.
-    pub(crate) fn keep_only(&mut self, course: Course) {
-        self.items.retain(|key, value| belongs_to(course, key, value));
-    }
-}
-
-/// Returns whether the stored item `name` belongs in a hand-in for `course`.
-fn belongs_to(course: Course, name: &str, value: &str) -> bool {
-    let Some(key) = Key::parse(name) else { return false };
-    let is_kept = |lesson: &str| !course.is_assignment() || course.find(lesson).is_some();
-    if let Some(version) = key.id_in(&storage_keys::VERSION) {
-        version.rsplit_once('/').is_some_and(|(original, _)| belongs_to(course, original, value))
-    } else if let Some(exercise) =
-        key.id_in(&storage_keys::CODE).or_else(|| key.id_in(&storage_keys::CODE_BEFORE))
-    {
-        course.has_exercise(exercise)
-    } else if let Some(path) = key.id_in(&storage_keys::UNFINISHED) {
-        // The path of a practice problem starts with its kind, and that of a step with its lesson.
-        path.split('/').next().is_some_and(|first| Kind::named(first).is_some() || is_kept(first))
-    } else {
-        draft(name, value)
-            .filter(|it| marks::title_at(it.editor).is_none())
-            .and_then(Draft::lesson)
-            .is_none_or(is_kept)
     }
 }
 

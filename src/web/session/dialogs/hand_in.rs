@@ -1,6 +1,7 @@
-//! The hand-in dialog. A learner saves a hand-in file here, or restores one. It also shows the grades of
+//! The hand-in dialog. A learner saves a hand-in or a backup here, or restores either. It also shows the grades of
 //! hand-ins that were dropped on the page or selected.
 
+mod backup;
 mod class;
 mod gradebook;
 mod module_table;
@@ -13,11 +14,11 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Event, File, HtmlInputElement, MouseEvent};
 
 use crate::kit::dialog::{close_button, head_with};
-use crate::kit::dom;
 use crate::kit::double_tap::FirstTap;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
+use crate::kit::{dom, storage};
 use crate::session::lesson::guided;
 use crate::session::page::Page;
 use crate::session::page::grading::Grading;
@@ -25,6 +26,9 @@ use crate::session::teach::hand_in::{self, identity, restoring};
 
 /// The maximum number of characters of the course title in a hand-in's file name.
 const MAX_TITLE_IN_NAME: usize = 32;
+
+/// The media type of hand-ins and backups.
+const TEXT: &str = "text/plain;charset=utf-8";
 
 /// Builds the content of the hand-in dialog.
 pub(crate) fn sheet(page: Page) -> Vec<El> {
@@ -175,14 +179,18 @@ fn own_work(page: Page) -> Vec<El> {
         Saving::Idle => Vec::new(),
         Saving::NeedsNumber => ask_for_number(page, saving, first_tap),
         Saving::Busy => vec![el("p").text(say!("hand-in.preparing"))],
-        Saving::Done { left_out: 0 } => vec![el("p").text(say!("hand-in.downloaded"))],
-        Saving::Done { left_out: n } => vec![el("p").class("field-error").text(&say!("hand-in.left-out", n))],
+        Saving::Done => vec![el("p").text(say!("hand-in.downloaded"))],
     });
     let restore = file_input(move |files| spawn_local(async move { restoring::offer(page, &files).await }));
     let restore = [el("h3").text(say!("restore.title")), field(say!("restore.choose"), restore)];
     let subject = task.map(|task| task_summary(page, &task.title));
     let about = el("p").text(say!("hand-in.about"));
-    subject.into_iter().chain([about, contents, form, status, points]).chain(restore).collect()
+    let mut view = Vec::from_iter(subject.into_iter().chain([about, contents, form, status, points]));
+    // The warning about unstored work leads here for a backup.
+    let place = if storage::is_full() || storage::is_blocked() { 0 } else { view.len() };
+    view.splice(place..place, backup::section(page));
+    view.extend(restore);
+    view
 }
 
 /// Builds the name and the points of the task that is being handed in.
@@ -193,7 +201,7 @@ fn task_summary(page: Page, title: &str) -> El {
         .child(el("p").class("muted small").text(say!("hand-in.course-instead")))
 }
 
-/// Builds the request for a student number. Learners who have none, or only want a backup, can still save.
+/// Builds the request for a student number. Learners who have none can still save.
 fn ask_for_number(page: Page, saving: RwSignal<Saving>, first_tap: FirstTap) -> Vec<El> {
     let skip = el("button").class("link").attr("type", "button").on("click", move |click: MouseEvent| {
         if !first_tap.is_repeated_by(&click) {
@@ -206,13 +214,13 @@ fn ask_for_number(page: Page, saving: RwSignal<Saving>, first_tap: FirstTap) -> 
     ]
 }
 
-/// The progress of a hand-in's download. `left_out` counts the programs and figures that did not fit in the file.
+/// The progress of a hand-in's download.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Saving {
     Idle,
     NeedsNumber,
     Busy,
-    Done { left_out: usize },
+    Done,
 }
 
 /// Downloads the learner's hand-in file, unless a download is already being prepared.
@@ -226,12 +234,16 @@ async fn save(page: Page, saving: RwSignal<Saving>) {
         Some(task) => task.title.clone(),
         None => page.read(lightcone_app::Model::course).title.to_owned(),
     };
-    let mut work = hand_in::build(page, task).await;
+    let work = hand_in::build(page, task).await;
     // The dialog may be closed by now.
-    let _ = saving.try_set(Saving::Done { left_out: work.fit_backup() });
-    let is_separator = |sign: char| !sign.is_alphanumeric();
+    let _ = saving.try_set(Saving::Done);
     let mut stem = work.name.trim().replace(is_separator, "-");
     let words = title.split(is_separator).filter(|word| !word.is_empty());
     stem.extend(words.flat_map(|word| "-".chars().chain(word.chars())).take(MAX_TITLE_IN_NAME));
-    dom::download(&(stem + EXTENSION), "text/plain;charset=utf-8", &work.write());
+    dom::download(&(stem + EXTENSION), TEXT, &work.write());
+}
+
+/// Returns whether `sign` becomes a hyphen in a file's name.
+fn is_separator(sign: char) -> bool {
+    !sign.is_alphanumeric()
 }

@@ -13,7 +13,8 @@ pub(crate) mod tasks;
 
 use std::sync::Arc;
 
-use lightcone_app::hand_in::backup::RestoredCode;
+use lightcone_app::hand_in::backup::{Backup, RestoredCode};
+use lightcone_app::hand_in::identity::Identity;
 use lightcone_app::hand_in::{Best, HandIn, Program, faulty_question};
 use lightcone_app::storage_keys::{
     CODE, CODE_BEFORE, EVIDENCE, FIRST_ANSWER, Family, IS_SOLUTION_SHOWN, IS_SOLVED, Key, NAME, PASSED_CODE,
@@ -172,10 +173,10 @@ pub(crate) fn task_on_screen(page: Page) -> Option<Arc<Lesson>> {
     page.read(|model| lightcone_app::protocol_task::unlisted(model, id))
 }
 
-/// Builds the learner's hand-in for `task`, or else for the current course.
+/// Builds the learner's hand-in for `task`, or else for the current course. It holds only what can be graded.
 pub(crate) async fn build(page: Page, task: Option<Arc<Lesson>>) -> HandIn {
     let (course, mut work) = (tasks::course(page).await, collect(page));
-    work.backup = backup::collect();
+    work.backup = Backup::of_results(&storage::setting);
     work.set_module(course.effective_module());
     if let Some(task) = task {
         work.set_lone_task(&task);
@@ -183,6 +184,22 @@ pub(crate) async fn build(page: Page, task: Option<Arc<Lesson>>) -> HandIn {
         work.course = Some(tasks::named(course, &work.progress).await);
         work.keep_only(course);
     }
+    with_restored_names(work)
+}
+
+/// Builds a backup of all of the learner's work. It names the current course, in case it is handed in by mistake.
+pub(crate) async fn build_backup(page: Page) -> HandIn {
+    let (course, mut work) = (tasks::course(page).await, collect(page));
+    work.backup = backup::collect();
+    work = with_all_records(work);
+    records::stored().all().for_each(|(key, evidence)| _ = work.records.offer(key, evidence));
+    work.module = course.effective_module();
+    work.course = Some(tasks::named(course, &work.progress).await);
+    with_restored_names(work)
+}
+
+/// Adds the names in the files from which any part of `work` was restored.
+fn with_restored_names(mut work: HandIn) -> HandIn {
     let own = subjects(&work);
     let is_used = |name: &String| {
         storage::setting(&RESTORED.of(name)).is_some_and(|ids| ids.split(' ').any(|id| own.contains(&id)))
@@ -243,6 +260,9 @@ pub(crate) fn replace(page: Page, work: HandIn) {
         records::forget();
     }
     page.change(|model| model.remember(Progress::default()));
+    // The platform's record and this storage belong to one learner, however each spells the name.
+    set_if_absent(&NAME, &work.name);
+    set_if_absent(&STUDENT_NUMBER, &work.student_number);
     merge(page, work, &[], &[]);
 }
 
@@ -293,6 +313,7 @@ pub(crate) async fn restore(page: Page, work: HandIn) -> Vec<(String, String)> {
             || !stored_program(&program.exercise).editor_text().is_empty();
         starters.push(if has_choice { starter_code(&program.exercise).await } else { String::new() });
     }
+    identity::store(&identity::stored().completed_from(&Identity::of(&work)));
     merge(page, work, &changed, &starters)
 }
 
@@ -300,8 +321,7 @@ pub(crate) async fn restore(page: Page, work: HandIn) -> Vec<(String, String)> {
 /// each as its id and the file's code. The `changed` lessons are used to match old step ids with new ones.
 /// `starters` has the starter code for each of the file's programs, where it is known.
 fn merge(page: Page, work: HandIn, changed: &[Lesson], starters: &[String]) -> Vec<(String, String)> {
-    let HandIn { name, student_number, progress, programs, drafts, backup, records, .. } =
-        with_all_records(work);
+    let HandIn { progress, programs, drafts, backup, records, .. } = with_all_records(work);
     let restored: Vec<String> = progress.lessons().map(str::to_owned).collect();
     page.change(|model| {
         model.merge_progress(guided::stored_progress(), changed);
@@ -309,8 +329,6 @@ fn merge(page: Page, work: HandIn, changed: &[Lesson], starters: &[String]) -> V
         restored.iter().for_each(|lesson| store_lesson(&model.guide().progress, lesson));
     });
     challenges::restore(page, &drafts);
-    set_if_absent(&NAME, &name);
-    set_if_absent(&STUDENT_NUMBER, &student_number);
     let mut kept = Vec::new();
     for (index, program) in programs.iter().enumerate() {
         let id = &program.exercise;

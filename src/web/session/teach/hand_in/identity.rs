@@ -23,6 +23,20 @@ pub(crate) fn get() -> (String, String) {
     (value(0), value(1))
 }
 
+/// Returns the learner's stored identity.
+pub(crate) fn stored() -> Identity {
+    Identity { name: value(0), number: value(1) }
+}
+
+/// Replaces the learner's name and student number.
+pub(super) fn store(identity: &Identity) {
+    for (key, text) in SETTINGS.into_iter().zip([&identity.name, &identity.number]) {
+        if storage::setting(key).unwrap_or_default() != *text {
+            storage::set_setting(key, text);
+        }
+    }
+}
+
 /// Returns a memo of how many personalised problems were solved under a name or student number other than the
 /// current one. It is not updated while a dialog is open.
 pub(crate) fn foreign(page: Page) -> Memo<usize> {
@@ -40,8 +54,7 @@ pub(crate) fn foreign(page: Page) -> Memo<usize> {
 pub(crate) fn restore_button(earlier: Identity, then: impl Fn() + 'static) -> El {
     let label = say!("problem-step.go-on-as", name = earlier.says());
     let back = move || {
-        storage::set_setting(&NAME, &earlier.name);
-        storage::set_setting(&STUDENT_NUMBER, &earlier.number);
+        store(&earlier);
         then();
     };
     button("link", back).text(&label)

@@ -1,15 +1,16 @@
-//! The learner's way to restore a hand-in: they choose or drop their file, answer one question, and continue.
+//! The learner's way to restore a backup or a hand-in: they choose or drop their file, answer one question, and continue.
 
 use std::cell::RefCell;
 use std::sync::Arc;
 
+use lightcone_app::hand_in::identity::Identity;
 use lightcone_app::hand_in::{Gradebook, HandIn, Row};
 use lightcone_app::shell::Screen;
 use lightcone_app::{Dialog, Msg, PageMsg, titles};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 
-use super::{Against, files, grade_book, note_restored, restore};
+use super::{Against, files, grade_book, identity, note_restored, restore};
 use crate::kit::dom;
 use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el, follow};
@@ -98,7 +99,16 @@ fn with_focus(control: El) -> El {
 }
 
 fn question(page: Page, state: State, work: &HandIn, book: Arc<Gradebook>) -> Vec<El> {
-    let asks = say!("restore.question", name = work.name);
+    let asks = match work.name.is_empty() {
+        true => say!("restore.question-unnamed").to_owned(),
+        false => say!("restore.question", name = work.name),
+    };
+    let theirs = Identity::of(work);
+    let kept = identity::stored().completed_from(&theirs).says();
+    let mut about = el("p").text(say!("restore.about"));
+    if kept != theirs.says() {
+        about = about.text(" ").text(&say!("restore.keeps-identity", name = kept));
+    }
     let work = work.clone();
     let accept = move || {
         state.set(Some(Restoring::Merging));
@@ -122,7 +132,7 @@ fn question(page: Page, state: State, work: &HandIn, book: Arc<Gradebook>) -> Ve
     let labels = [say!("restore.accept"), say!("hand-in.cancel"), say!("restore.grade")];
     vec![
         el("p").attr("id", "restore-question").child(el("b").text(&asks)),
-        el("p").text(say!("restore.about")),
+        about,
         el("div").class("row").children(answers.into_iter().zip(labels).map(|(it, label)| it.text(label))),
     ]
 }
