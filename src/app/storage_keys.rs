@@ -20,10 +20,10 @@ pub enum Scope {
     Tab,
 }
 
-/// Whether a hand-in backs up a value, and how restoring merges it with the value in the browser.
+/// Whether a backup includes a value, and how restoring merges it with the value in the browser.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MergePolicy {
-    /// A hand-in omits the value. The hand-in dialog and `docs/reference/grading.md` list what is omitted.
+    /// A backup omits the value. The hand-in dialog and `docs/reference/grading.md` list what is omitted.
     LeftOut,
     /// The value is exported in the graded part of the hand-in, not in the backup.
     Graded,
@@ -45,7 +45,7 @@ pub enum MergePolicy {
 }
 
 impl MergePolicy {
-    /// Returns whether the value is part of a hand-in's backup.
+    /// Returns whether the value is part of a backup's ungraded work.
     pub fn is_backed_up(self) -> bool {
         !matches!(self, Self::LeftOut | Self::Graded)
     }

@@ -1,6 +1,7 @@
 //! Tests hand-ins (files of a learner's work) without a browser: recording answers, grading, merging and
 //! packing.
 
+mod additions;
 mod backup;
 pub mod driver;
 mod editions;
