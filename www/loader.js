@@ -9,25 +9,40 @@
  * @property {string} judge the name of the judge module, which contains the interpreter
  * @property {Record<string, string[]>} chunks the names of each split point's chunks
  * @property {Record<string, number>} sizes the size of each module and chunk, in bytes
+ * @property {Record<string, number>} checksums the checksum of each module and chunk. A development build lacks some
  * @property {Record<string, string[]>} texts the text files that a route needs, keyed by its first segment
  * @property {string[]} lessons the ids of the built-in lessons
  * @property {string[]} interpreted the ids of the protocols that need the interpreter
  */
 /** @typedef {{ __link: typeof import("./linker.js").__link, initSync: () => WebAssembly.Exports }} Program */
+/**
+ * @typedef {object} Wait A wait for downloads.
+ * @property {string} what a key of `NAMES`
+ * @property {string[]} names the awaited files
+ * @property {number} since the time at which the wait began, or its card was last dismissed
+ * @property {boolean} hasBar whether a progress bar is shown before the downloads stall
+ */
+/**
+ * @typedef {object} Failure A failed load, which waits for a retry.
+ * @property {string} what a key of `NAMES`
+ * @property {string} why the reason, as a sentence
+ * @property {number} turn the value of `dismissals` when the load began
+ * @property {(value?: unknown) => void} resume
+ */
 
 (() => {
-  const { main, judge, chunks, sizes, texts, lessons, interpreted } = /** @type {Manifest} */ (JSON.parse('$MANIFEST'));
+  const { main, judge, chunks, sizes, checksums, texts, lessons, interpreted } = /** @type {Manifest} */ (JSON.parse('$MANIFEST'));
   const build = document.querySelector("meta[name=lightcone-build]")?.getAttribute("content");
 
-  /** Progress bar labels for the split points and the judge module. @type {Record<string, string>} */
-  const NAMES = { play: "the playground", draw: "Draw", step: "the puzzles", lab: "the Lab", panels: "this view", lessons: "the lessons", extras: "this part of Lightcone", judge: "the interpreter" };
+  /** The names that cards give to the split points, the judge module and other files. @type {Record<string, string>} */
+  const NAMES = { play: "the playground", draw: "Draw", step: "the puzzles", lab: "the Lab", panels: "this view", lessons: "the lessons", extras: "this part of Lightcone", judge: "the interpreter", page: "this page" };
   /** The split point that an address needs first, by its first segment. Any other needs the lessons. */
   const POINTS = new Map([["play", "play"], ["draw", "draw"], ["figure", "draw"], ["step", "step"], ["home", "lab"], ["lab", "lab"]]);
   /**
-   * Delays in milliseconds: before showing progress, from the first screen to prefetching, and from the update notice to
-   * the reload.
+   * Delays in milliseconds: before showing progress, from the first screen to prefetching, from the update notice to
+   * the reload, and from the last received byte to the offer of a retry.
    */
-  const [LONG_WAIT, IDLE_AFTER, RELOAD_AFTER] = [500, 2000, 3000];
+  const [LONG_WAIT, IDLE_AFTER, RELOAD_AFTER, STALLED_AFTER] = [500, 2000, 3000, 6000];
 
   /** @type {Map<string, Promise<WebAssembly.Module>>} */
   const compiling = new Map();
@@ -35,6 +50,10 @@
   const compiled = new Map();
   /** Bytes received so far for each requested module. @type {Map<string, number>} */
   const received = new Map();
+  /** The requests in progress, with their files' names. @type {Map<AbortController, string>} */
+  const requests = new Map();
+  /** The time of the last received byte or retry. Requests share the connection, so one may pause while another proceeds. */
+  let lastProgress = 0;
   /** @type {Map<string, Promise<Response>>} */
   const earlyTexts = new Map();
   /** @type {Program} */
@@ -54,26 +73,90 @@
     throw new Error(`The server has not got the program: it answers ${answer.status} for ${new URL(file, location.href).pathname}.`);
   }
 
-  /** @param {string} name @param {Response} answer */
-  async function count(name, answer) {
+  /**
+   * Calls `request`, and calls it again if the user retries before it has ended.
+   *
+   * @template T
+   * @param {string} name the requested file
+   * @param {(signal: AbortSignal) => Promise<T>} request
+   * @returns {Promise<T>}
+   */
+  function restartable(name, request) {
+    return new Promise((done, fail) => {
+      const own = new AbortController();
+      requests.set(own, name);
+      own.signal.onabort = () => {
+        requests.delete(own);
+        done(restartable(name, request));
+      };
+      request(own.signal).then(done, fail).finally(() => requests.delete(own));
+    });
+  }
+
+  /**
+   * Reads a response to its end, and returns whether it has the file's checksum, if any. `crypto.subtle` is missing on
+   * HTTP sites, and the `integrity` option of `fetch` would hide the progress.
+   *
+   * @param {string} name
+   * @param {Response} answer
+   */
+  async function read(name, answer) {
     const reader = answer.body?.getReader();
-    for (let piece, bytes = 0; (piece = (await reader?.read())?.value); ) received.set(name, (bytes += piece.length));
+    const isChecked = name in checksums;
+    let hash = 0x811c9dc5;
+    for (let piece, bytes = 0; (piece = (await reader?.read())?.value); ) {
+      received.set(name, (bytes += piece.length));
+      lastProgress = performance.now();
+      for (let at = 0; isChecked && at < piece.length; at++) hash = Math.imul(hash ^ piece[at], 0x01000193);
+    }
+    return !isChecked || hash >>> 0 === checksums[name];
+  }
+
+  /**
+   * Downloads a module and checks it. Returns its compilation, which may still be in progress.
+   *
+   * @param {string} name
+   * @param {AbortSignal} signal
+   * @returns {Promise<{ module: Promise<WebAssembly.Module> }>}
+   */
+  async function download(name, signal) {
+    // Bypass the cache on a retry, because it may hold the failed response.
+    const isRetry = received.has(name);
+    received.set(name, 0);
+    const answer = await came(`./${name}`, { signal, cache: isRetry ? "reload" : "default" });
+    const copy = answer.clone();
+    const canStream = answer.headers.get("Content-Type") === "application/wasm";
+    const module = canStream ? WebAssembly.compileStreaming(answer) : answer.arrayBuffer().then(WebAssembly.compile);
+    module.catch(() => {});
+    const isIntact = await read(name, copy).catch((cause) => {
+      throw new Error(`The download of ${name} was interrupted.`, { cause });
+    });
+    if (isIntact) return { module };
+    if (!isRetry) return download(name, signal);
+    throw new Error(`The program's file ${name} came incomplete or damaged.`);
   }
 
   /** @param {string} name */
   async function compile(name) {
-    // Bypass the cache on a retry, because it may hold the failed response.
-    const options = received.has(name) ? { cache: /** @type {const} */ ("reload") } : undefined;
-    received.set(name, 0);
-    const answer = await came(`./${name}`, options);
-    count(name, answer.clone()).catch(() => {});
-    try {
-      const canStream = answer.headers.get("Content-Type") === "application/wasm";
-      return await (canStream ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer()));
-    } catch (cause) {
-      throw new Error(`The program's file ${name} came incomplete or damaged, or this browser cannot compile it (${cause}).`, { cause });
-    }
+    const { module } = await restartable(name, (signal) => download(name, signal));
+    return module.catch((cause) => {
+      throw new Error(`This browser cannot compile the program's file ${name} (${cause}).`, { cause });
+    });
   }
+
+  /**
+   * Fetches a text file, and returns the response once its body has ended. Revalidates any cached copy, because
+   * teachers can edit the files without rebuilding the site.
+   *
+   * @param {string} address
+   */
+  const fetchText = (address) =>
+    restartable(address, async (signal) => {
+      const answer = await fetch(address, { signal, cache: "no-cache" });
+      // The caller meets the same error when it reads the body.
+      await read(address, answer.clone()).catch(() => {});
+      return answer;
+    });
 
   /** Returns a compiled module, fetching it on first use or after a failed attempt. @param {string} name */
   function moduleOf(name) {
@@ -104,29 +187,73 @@
     return element;
   }
 
-  /** Removes the status card, or cancels it if it has not appeared yet. */
-  let dismiss = () => {};
+  /** @type {Set<Wait>} */
+  const waits = new Set();
+  /** @type {Set<Failure>} */
+  const failures = new Set();
+  /** Counts dismissals, so that an error is shown only if the user is still waiting for that attempt. */
+  let dismissals = 0;
+  /** Whether the update notice is due. */
+  let isOutdated = false;
+  const bar = el("progress", {});
+  /** @type {HTMLElement | undefined} */
+  let card;
+  /** @type {ReturnType<typeof setInterval> | undefined} */
+  let ticks;
+
+  /** @param {string} label @param {() => void} onclick */
+  const button = (label, onclick) => el("button", { type: "button", onclick }, label);
+
+  /** Returns the role, the text and the controls of the most urgent card, if any is due. @returns {[string, string, HTMLElement] | undefined} */
+  function dueCard() {
+    if (isOutdated) return ["alert", "Lightcone has been updated since this tab was opened. Your work stays when it reloads.", button("Reload", () => location.reload())];
+    const again = button("Try again", () => retry());
+    const failure = [...failures].find(({ turn }) => turn === dismissals);
+    if (failure) return ["alert", `Could not load ${NAMES[failure.what]}. ${failure.why}`, again];
+    const [now, requested] = [performance.now(), [...requests.values()]];
+    const stalled = [...waits].find(({ names, since }) => now - Math.max(since, lastProgress) > STALLED_AFTER && names.some((name) => requested.includes(name)));
+    if (stalled) return ["alert", `Still loading ${NAMES[stalled.what]}. The server is not responding.`, again];
+    const wait = [...waits].find(({ hasBar, since }) => hasBar && now - since > LONG_WAIT);
+    if (!wait) return undefined;
+    const sum = (/** @type {(name: string) => number} */ of) => wait.names.reduce((all, name) => all + of(name), 0);
+    const says = `Loading ${NAMES[wait.what]}…`;
+    Object.assign(bar, { max: sum((name) => sizes[name]) || 1, value: sum((name) => received.get(name) ?? 0), ariaLabel: says });
+    return ["status", says, bar];
+  }
+
+  /** Shows the card that is due, and keeps it up to date while anything is awaited. */
+  function update() {
+    const due = dueCard();
+    if (due?.[1] !== card?.firstChild?.textContent) {
+      card?.remove();
+      card = due && el("div", { className: "loading-card", role: due[0] }, el("p", {}, due[1]), due[2]);
+    }
+    // A modal dialog would cover a card placed outside it.
+    const parent = card && (document.querySelector("dialog[open]") ?? document.body);
+    if (card && card.parentNode !== parent) parent?.append(card);
+    if (card || waits.size > 0) {
+      ticks ??= setInterval(update, 100);
+    } else {
+      clearInterval(ticks);
+      ticks = undefined;
+    }
+  }
 
   /**
-   * Shows a status card after a delay, replacing any other. Returns a function that dismisses it.
+   * Waits for `work`, and offers a retry if the downloads of the named files stall.
    *
-   * @param {number} delay
-   * @param {HTMLElement} card
-   * @param {() => void} [tick] called periodically to update the card
+   * @template T
+   * @param {string} what a key of `NAMES`
+   * @param {string[]} names
+   * @param {Promise<T>} work
    */
-  function show(delay, card, tick = () => {}) {
-    dismiss();
-    card.classList.add("loading-card");
-    const ticks = setInterval(tick, 100);
-    const timer = setTimeout(() => {
-      tick();
-      // A modal dialog would cover a card placed outside it.
-      (document.querySelector("dialog[open]") ?? document.body).append(card);
-    }, delay);
-    return (dismiss = () => {
-      clearTimeout(timer);
-      clearInterval(ticks);
-      card.remove();
+  function watched(what, names, work, hasBar = false) {
+    const wait = { what, names, since: performance.now(), hasBar };
+    waits.add(wait);
+    update();
+    return work.finally(() => {
+      waits.delete(wait);
+      update();
     });
   }
 
@@ -138,72 +265,55 @@
    */
   function awaited(what, names) {
     const lacking = names.filter((name) => !compiled.has(name));
-    const sum = (/** @type {(name: string) => number} */ of) => lacking.reduce((all, name) => all + of(name), 0);
-    const says = `Loading ${NAMES[what]}…`;
-    const bar = el("progress", { max: sum((name) => sizes[name]) || 1, ariaLabel: says });
-    const card = el("div", { role: "status" }, el("p", {}, says), bar);
-    const end = lacking.length > 0 ? show(LONG_WAIT, card, () => (bar.value = sum((name) => received.get(name) ?? 0))) : undefined;
-    return Promise.all(names.map(moduleOf)).finally(end);
-  }
-
-  /** Returns the server's current build id if it differs from this page's. */
-  async function newerBuild() {
-    const page = await fetch(location.pathname, { cache: "reload" }).then((answer) => answer.text()).catch(() => "");
-    const served = /<meta name="lightcone-build" content="(\w+)"/.exec(page)?.[1];
-    return served === build ? undefined : served;
+    return watched(what, lacking, Promise.all(names.map(moduleOf)), lacking.length > 0);
   }
 
   /**
-   * Shows an update notice and reloads. Reloads automatically only once per build, since a cache may serve the old page
-   * again.
-   * @param {string} served
+   * Shows an update notice and reloads if the server has a new build. Called after failures that a new deployment could
+   * have caused. Reloads automatically only once per build, since a cache may serve the old page again.
    */
-  function reload(served) {
-    const again = el("button", { type: "button", onclick: () => location.reload() }, "Reload");
-    const card = el("div", { role: "alert" }, el("p", {}, "Lightcone has been updated since this tab was opened. Your work stays when it reloads."), again);
-    show(0, card);
+  async function checkBuild() {
+    const turn = dismissals;
+    const page = await fetch(location.pathname, { cache: "reload" }).then((answer) => answer.text()).catch(() => "");
+    const served = /<meta name="lightcone-build" content="(\w+)"/.exec(page)?.[1];
+    if (!served || served === build || turn !== dismissals) return;
+    isOutdated = true;
+    update();
     setTimeout(() => {
-      if (!card.isConnected || history.state?.reloadedFor === served) return;
+      if (turn !== dismissals || history.state?.reloadedFor === served) return;
       history.replaceState({ ...history.state, reloadedFor: served }, "");
       location.reload();
     }, RELOAD_AFTER);
   }
 
-  /** Reloads if the server has a new build. Called after failures that a new deployment could have caused. */
-  async function checkBuild() {
-    const served = await newerBuild();
-    if (served) reload(served);
+  /**
+   * Shows why something failed to load, and resolves when it should be tried again.
+   *
+   * @param {string} what a key of `NAMES`
+   * @param {string} why
+   */
+  function offerRetry(what, why, turn = dismissals) {
+    if (turn === dismissals) checkBuild();
+    return new Promise((resume) => {
+      failures.add({ what, why, turn, resume });
+      update();
+    });
   }
 
-  /** Pending `load` calls, as pairs of split point and resolver. @type {[string, (value?: unknown) => void][]} */
-  let waiting = [];
-  /** Counts dismissals, so that an error is shown only if the user is still waiting for that attempt. */
-  let dismissals = 0;
-  /** Why the split points that the user is waiting for have failed to load. @type {Map<string, string>} */
-  const failed = new Map();
-
-  /** @param {string} point */
-  async function attempt(point) {
-    const own = dismissals;
-    if (failed.delete(point)) dismiss();
-    try {
-      await awaited(point, chunksOf(point));
-      await program.__link(point, compiledChunks(point), program.initSync());
-      waiting.filter(([of]) => of === point).forEach(([, done]) => done());
-      waiting = waiting.filter(([of]) => of !== point);
-    } catch (why) {
-      const served = await newerBuild();
-      if (own !== dismissals) return;
-      if (served) return reload(served);
-      failed.set(point, `Could not load ${NAMES[point]}. ${/** @type {Error} */ (why).message}`);
+  /** Resumes the failed loads that `isWanted` selects. @param {(failure: Failure) => boolean} isWanted */
+  function resume(isWanted) {
+    for (const failure of [...failures].filter(isWanted)) {
+      failures.delete(failure);
+      failure.resume();
     }
-    // Even after a success, since this attempt's progress bar may have replaced another's error.
-    const [says] = failed.values();
-    if (says) show(0, el("div", { role: "alert" }, el("p", {}, says), el("button", { type: "button", onclick: retry }, "Try again")));
+    update();
   }
 
+  /** Repeats the loads that the user is waiting for. Requests in progress start again too, since they may share the fault. */
   function retry() {
-    for (const point of [...failed.keys()]) attempt(point);
+    lastProgress = performance.now();
+    for (const request of [...requests.keys()]) request.abort();
+    resume(({ turn }) => turn === dismissals);
   }
   addEventListener("online", retry);
 
@@ -224,6 +334,8 @@
   const lightconeLoader = {
     came,
     rest,
+    retry,
+    offerRetry,
     isThrifty: () => isThrifty,
 
     /**
@@ -240,7 +352,7 @@
       const modules = awaited(point, [...new Set([main, ...chunksOf(point), ...(hasExtras ? chunksOf("extras") : [])])]);
       if (point === "step" || (point === "lab" && interpreted.includes(protocol))) moduleOf(judge);
       for (const address of ["course.txt", ...own].map((text) => `${text}?${build}`)) {
-        const answer = fetch(address, { cache: "no-cache" });
+        const answer = fetchText(address);
         earlyTexts.set(address, answer);
         answer.catch(() => earlyTexts.delete(address));
       }
@@ -256,18 +368,30 @@
     /** @param {Program} script the main module's script */
     use: (script) => (program = script),
 
-    /** @param {string} point */
-    load: (point) =>
-      new Promise((done) => {
-        waiting.push([point, done]);
-        attempt(point);
-      }),
+    /** Loads and links a split point, as often as the user retries. @param {string} point */
+    async load(point) {
+      for (;;) {
+        const turn = dismissals;
+        try {
+          await awaited(point, chunksOf(point));
+          await program.__link(point, compiledChunks(point), program.initSync());
+          return resume(({ what }) => what === point);
+        } catch (why) {
+          await offerRetry(point, /** @type {Error} */ (why).message, turn);
+        }
+      }
+    },
 
+    /** Hides the card. It returns if a download remains stalled, because the next screen may need that file too. */
     dismiss() {
       dismissals += 1;
-      failed.clear();
-      dismiss();
+      isOutdated = false;
+      for (const wait of waits) Object.assign(wait, { since: performance.now(), hasBar: false });
+      update();
     },
+
+    /** Repeats the failed loads whose errors were dismissed. */
+    resumeDismissed: () => resume(({ turn }) => turn !== dismissals),
 
     chunks: compiledChunks,
 
@@ -279,12 +403,24 @@
 
     checkBuild,
 
-    /** @param {string} address */
-    early(address) {
-      const answer = earlyTexts.get(address);
+    /** Returns the response for a text file, without ever showing a card. */
+    prefetchText: fetchText,
+
+    /** Returns the response for a text file that the user is waiting for. @param {string} address */
+    text(address) {
+      const answer = earlyTexts.get(address) ?? fetchText(address);
       earlyTexts.delete(address);
-      return answer;
+      return watched("page", [address], answer);
     },
+
+    /**
+     * Calls `request`, and again if it stalls and the user retries.
+     *
+     * @template T
+     * @param {string} name
+     * @param {(signal: AbortSignal) => Promise<T>} request
+     */
+    watch: (name, request) => watched("page", [name], restartable(name, request)),
   };
   Object.assign(globalThis, { lightconeLoader });
 })();

@@ -67,25 +67,34 @@
     if (typeof WebAssembly !== "object") return "This browser has no WebAssembly, or it is switched off. The page needs it.";
   };
 
-  const { came } = lightconeLoader;
+  const { came, watch } = lightconeLoader;
   let tries = 0;
+  const importScript = (signal) => {
+    // A browser may remember that a script did not come, so that it is asked for by another name.
+    const name = "./$SCRIPT" + (tries++ ? `?${tries}` : "");
+    return import(name).catch(async (why) => {
+      // The browser does not say why a script cannot be had; asking for it as a file does.
+      await came(name, { signal });
+      throw why;
+    });
+  };
+  let wordsCache = "default";
+  const fetchWords = (signal) => {
+    const build = document.querySelector("meta[name=lightcone-build]").content;
+    const answer = came(`words/en.txt?${build}`, { signal, cache: wordsCache });
+    wordsCache = "reload";
+    return answer.then((answer) => answer.text());
+  };
   const load = async () => {
     delete says.dataset.failed;
     again.hidden = true;
     forbidden = "";
     says.textContent = kept.length ? "Loading; what you did is kept." : "Loading…";
-    // A browser may remember that a script did not come, so that it is asked for by another name.
-    const name = tries++ ? `?${tries}` : "";
+    lightconeLoader.retry();
     try {
       const why = obstacle();
       if (why) throw new Error(why);
-      const script = inlined ?? import("./$SCRIPT" + name).catch(async (why) => {
-        // The browser does not say why a script cannot be had; asking for it as a file does.
-        await came("./$SCRIPT" + name);
-        throw why;
-      });
-      const build = document.querySelector("meta[name=lightcone-build]").content;
-      const words = came(`words/en.txt?${build}${name}`).then((answer) => answer.text());
+      const [script, words] = [inlined ?? watch("script", importScript), watch("words", fetchWords)];
       const [program, module, texts] = await Promise.all([script, lightconeLoader.begin(isFront, isEmbedded), words]);
       document.getElementById("boot").dataset.words = texts;
       lightconeLoader.use(program);

@@ -24,6 +24,21 @@ use lightcone_engine::sim::{Dial, DialChoice, FaultEntry};
 use lightcone_faults::presets::Preset;
 use lightcone_words::{say, translate};
 
+/// Shortens an automatic name to at most `max` characters. It is cut after a whole word where possible, and then
+/// ends in an ellipsis.
+pub fn shortened(name: &str, max: usize) -> String {
+    let name = name.trim();
+    let Some((end, _)) = name.char_indices().nth(max) else { return name.to_owned() };
+    let mut characters = name[..end].chars();
+    characters.next_back();
+    // A very long word is cut too, or little of the name would remain.
+    let kept = match name[..end].rsplit_once(' ') {
+        Some((words, _)) if 2 * words.len() >= end => words,
+        _ => characters.as_str(),
+    };
+    [kept.trim_end_matches([' ', ',', ':', ';']), "…"].concat()
+}
+
 fn look_up(name: Arguments<'_>, english: &'static str) -> &'static str {
     lightcone_words::loaded(&name.to_string()).unwrap_or_else(|| translate(english))
 }

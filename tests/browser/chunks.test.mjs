@@ -311,3 +311,15 @@ pageTest("a script in the Lab adds only the missing chunks, and its link to anot
   const page = await another({ hash: `#home/raft/${link}` });
   await eventually.equal(() => shownScene(page), "herd");
 });
+
+pageTest("Try again replaces a request that is still pending", THRIFTY, async ({ context, another }) => {
+  const page = await another({ hash: "#draw", waitFor: ".sketch" });
+  const pending = chunksOf("lessons").find((name) => !ONLY_LESSONS.test(`/${name}`) && !chunksOf("draw").includes(name));
+  let requests = 0;
+  await context.route(`**/${pending}`, (route) => requests++ && route.fallback());
+  await context.route(ONLY_LESSONS, (route) => route.abort(), { times: 1 });
+  await section(page, "Course").click();
+  await eventually.match(() => card(page).innerText(), /^Could not load the lessons\. The server does not answer/);
+  await button(page, "Try again").click();
+  await page.locator(".course main").waitFor();
+});

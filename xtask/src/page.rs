@@ -255,7 +255,7 @@ fn put_application(
     }
     texts::put_all(files)?;
 
-    let start = loader::script(files, &main, judge)?;
+    let start = loader::script(files, &main, judge, is_release)?;
     let mut page = html::with_style(&texts::with_opening(&source)?, &style);
     page = html::with_start(&page, &minify(minifier, "start.js", start)?);
     let build = files.hash();

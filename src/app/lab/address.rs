@@ -111,9 +111,11 @@ pub fn is_too_long(route: &ProtocolRoute) -> bool {
 /// Shows what `route` describes. *Undo* returns to the run and the title that it replaces.
 ///
 /// # Errors
-/// Fails if a part of the address is invalid. If only the link is, the protocol opens as the user left it.
+/// Fails, and changes nothing, if a part of the address is invalid. If the link is valid but runs something
+/// else, the protocol opens as the user left it.
 pub fn open(model: &mut Model, route: &ProtocolRoute) -> Result<(), OpenError> {
-    check(route).and_then(|_| protocol::open(model, &route.id)).map_err(OpenError::Invalid)?;
+    check_with_link(route)?;
+    protocol::open(model, &route.id).map_err(OpenError::Invalid)?;
     if route.is_bare() {
         return Ok(());
     }
@@ -150,6 +152,18 @@ fn open_run(model: &mut Model, route: &ProtocolRoute) -> Result<(), OpenError> {
     }
     model.page.title.clone_from(&route.title);
     Ok(())
+}
+
+/// Checks every part of `route`.
+///
+/// # Errors
+/// Fails if a part is invalid, or if the link cannot be read.
+pub fn check_with_link(route: &ProtocolRoute) -> Result<(), OpenError> {
+    check(route).map_err(OpenError::Invalid)?;
+    match route.link() {
+        Some(link) if Link::parse(&link).is_err() => Err(OpenError::OtherLink(link)),
+        _ => Ok(()),
+    }
 }
 
 /// Checks every part of `route` except its link, and returns the protocol.

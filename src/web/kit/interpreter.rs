@@ -7,12 +7,13 @@
 use std::cell::{Cell, RefCell};
 
 use js_sys::{Function, Object, Reflect, Uint8Array, WebAssembly};
-use lightcone_course::protocols::rules;
+use lightcone_course::protocols::{self, rules};
 use lightcone_course::scenes::sandbox;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
 use crate::kit::judge;
+use crate::kit::loader::{self, Download};
 use crate::kit::words::say;
 
 /// The WebAssembly exports of `src/workers/judge.rs`.
@@ -93,6 +94,21 @@ pub(crate) async fn admit(text: &str) -> Result<(), String> {
         ADMITTED.with_borrow_mut(|all| all.push(text.to_owned()));
     }
     Ok(())
+}
+
+/// Returns whether the error `why` from [`admit`] is no fault of the program `text`, so that a retry can succeed.
+pub(crate) fn is_temporary(text: &str, why: &str) -> bool {
+    why == say!("sandbox.absent") || protocols::headings().iter().any(|it| it.has_program(text))
+}
+
+/// Like [`admit`], but offers *Try again* after each temporary failure. [`failure`] returns any other error.
+pub(crate) async fn admit_with_retries(text: &str) {
+    while let Err(why) = admit(text).await
+        && is_temporary(text, &why)
+    {
+        forget_failure();
+        loader::offer_retry(Download::Interpreter, &why).await;
+    }
 }
 
 /// Compiles a program in the worker ahead of time, so that a later [`admit`] need not wait.

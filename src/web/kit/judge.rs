@@ -26,8 +26,8 @@ const NAME: &str = "lightcone-judge";
 /// Timeout for the worker's reply. Any program exhausts its step budget long before this.
 const MAX_ANSWER_TIME: Duration = Duration::from_secs(10);
 
-/// Timeout for loading the worker, long enough for a slow connection.
-const MAX_LOADING_TIME: Duration = Duration::from_secs(120);
+/// Timeout for the worker's small script, counted from the arrival of its much larger module.
+const MAX_STARTING_TIME: Duration = Duration::from_secs(15);
 
 /// Interval at which to poll whether the worker is idle.
 const POLL: Duration = Duration::from_millis(5);
@@ -50,13 +50,15 @@ thread_local! {
 fn start() -> Option<Judge> {
     let worker = Rc::new(WorkerClient::start(SCRIPT, NAME)?);
     let own = Rc::clone(&worker);
-    let given = future_to_promise(async move {
+    let failed = future_to_promise(async move {
         let module = JsFuture::from(loader::judge()).await;
-        module.and_then(|module| own.post(&module)).map_err(|_| say!("write.absent"))?;
-        Ok(JsValue::UNDEFINED)
+        if module.and_then(|module| own.post(&module)).is_ok() {
+            drop(own);
+            crate::kit::texts::sleep(MAX_STARTING_TIME).await;
+        }
+        Err(say!("write.absent").into())
     });
-    let ready =
-        Promise::all(&Array::of2(&next_message(&worker, say!("write.absent"), MAX_LOADING_TIME), &given));
+    let ready = Promise::race(&Array::of2(&worker.next_message(|_| say!("write.absent")), &failed));
     Some(Judge { worker, ready, has_language: Rc::default() })
 }
 
@@ -72,11 +74,11 @@ pub(crate) async fn preload() -> bool {
     JUDGE.with_borrow(Option::is_some)
 }
 
-/// Returns a promise of the worker's next message. It rejects with `why` if the worker fails or `limit`
-/// elapses.
-fn next_message(worker: &WorkerClient, why: &'static str, limit: Duration) -> Promise {
+/// Returns a promise of the worker's answer. It rejects if the worker fails or takes too long.
+fn next_answer(worker: &WorkerClient) -> Promise {
+    let why = say!("write.stopped");
     let late = Promise::new(&mut |_, failed: Function| {
-        set_timeout(move || drop(failed.call1(&JsValue::NULL, &why.into())), limit);
+        set_timeout(move || drop(failed.call1(&JsValue::NULL, &why.into())), MAX_ANSWER_TIME);
     });
     Promise::race(&Array::of2(&worker.next_message(move |_| why), &late))
 }
@@ -151,7 +153,7 @@ async fn ask_now(asked: &JsValue) -> Result<JsValue, JsValue> {
     {
         judge.worker.post(&catalogues)?;
     }
-    let answer = next_message(&judge.worker, say!("write.stopped"), MAX_ANSWER_TIME);
+    let answer = next_answer(&judge.worker);
     judge.worker.post(asked)?;
     JsFuture::from(answer).await
 }

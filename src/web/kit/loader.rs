@@ -19,6 +19,31 @@ pub(crate) fn load(point: &str) -> Promise {
     Promise::resolve(&call("load", &[point]).unwrap_or_default())
 }
 
+/// A download that is not a split point's.
+#[derive(Clone, Copy)]
+pub(crate) enum Download {
+    /// The interpreter, or the worker that checks programs for it.
+    Interpreter,
+    /// The lesson that the address names.
+    Lesson,
+}
+
+/// Tells the user why a download has failed, and waits until they press *Try again*. `why` is a sentence
+/// without a full stop.
+pub(crate) async fn offer_retry(download: Download, why: &str) {
+    let what = match download {
+        Download::Interpreter => "judge",
+        Download::Lesson => "page",
+    };
+    let retried = call("offerRetry", &[what, &[why, "."].concat()]).unwrap_or_default();
+    let _ = JsFuture::from(Promise::resolve(&retried)).await;
+}
+
+/// Repeats the failed downloads whose errors were hidden by [`dismiss`].
+pub(crate) fn resume_dismissed() {
+    call("resumeDismissed", &[]);
+}
+
 /// Hides the loader's progress bar or error message.
 pub(crate) fn dismiss() {
     call("dismiss", &[]);
@@ -52,8 +77,20 @@ pub(crate) async fn load_remaining() -> Option<bool> {
     JsFuture::from(Promise::resolve(&call("rest", &[])?)).await.ok()?.as_bool()
 }
 
-/// Takes the response promise for `address`, if the loader requested it before this program started. Each
-/// promise can be taken only once.
-pub(crate) fn take_early_response(address: &str) -> Option<Promise> {
-    call("early", &[address])?.dyn_into().ok()
+/// Whether the user is waiting for a download.
+#[derive(Clone, Copy)]
+pub(crate) enum Urgency {
+    /// The user is offered *Try again* if the download stalls.
+    Awaited,
+    /// The download is a prefetch.
+    Background,
+}
+
+/// Returns a promise of the response for the text file at `address`, or `None` if the loader is absent.
+pub(crate) fn text(address: &str, urgency: Urgency) -> Option<Promise> {
+    let function = match urgency {
+        Urgency::Awaited => "text",
+        Urgency::Background => "prefetchText",
+    };
+    call(function, &[address])?.dyn_into().ok()
 }

@@ -11,6 +11,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 
+use crate::kit::loader::Urgency;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{decoding, loader};
@@ -31,6 +32,8 @@ pub(crate) const GALLERY: [&str; 6] = [
 
 thread_local! {
     static KEPT: RefCell<BTreeMap<String, String>> = RefCell::default();
+    /// The last failure that leaves open whether the requested file exists.
+    static OUTAGE: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
 /// Fetches a text file by its path relative to the page, preferring its translation. A failed request is
@@ -40,18 +43,22 @@ thread_local! {
 ///
 /// If the retry also fails or the file is not text, returns the reason as a sentence without a full stop.
 pub(crate) async fn fetch(path: &str) -> Result<String, String> {
+    fetch_with(path, Urgency::Awaited).await
+}
+
+async fn fetch_with(path: &str, urgency: Urgency) -> Result<String, String> {
     if let Some(text) = KEPT.with_borrow(|kept| kept.get(path).cloned()) {
         return Ok(text);
     }
-    let first = match translation_of(path).await {
+    let first = match translation_of(path, urgency).await {
         Some(text) => Ok(text),
-        None => load(path).await,
+        None => load(path, urgency).await,
     };
     let text = match first {
         Ok(text) => text,
         Err(_) => {
             sleep(RETRY_AFTER).await;
-            load(path).await.map_err(|why| say!("load.failed", place = path, why))?
+            load(path, urgency).await.map_err(|why| say!("load.failed", place = path, why))?
         }
     };
     keep(path, &text)
@@ -70,9 +77,9 @@ pub(crate) async fn fetch_optional(path: &str) -> Option<Result<String, String>>
     if let Some(text) = KEPT.with_borrow(|kept| kept.get(path).cloned()) {
         return Some(Ok(text));
     }
-    let text = match translation_of(path).await {
+    let text = match translation_of(path, Urgency::Awaited).await {
         Some(text) => text,
-        None => load_if_there(path).await?,
+        None => load_if_there(path, Urgency::Awaited).await?,
     };
     Some(keep(path, &text))
 }
@@ -80,43 +87,45 @@ pub(crate) async fn fetch_optional(path: &str) -> Option<Result<String, String>>
 /// Fetches the given files one at a time, stopping at the first failure. Returns whether all succeeded.
 pub(crate) async fn prefetch(paths: Vec<String>) -> bool {
     for place in paths {
-        if fetch(&place).await.is_err() {
+        if fetch_with(&place, Urgency::Background).await.is_err() {
             return false;
         }
     }
     true
 }
 
-async fn translation_of(path: &str) -> Option<Decoded<'static>> {
-    load_if_there(&(crate::kit::language::folder()? + path)).await
+/// Returns and forgets the last failure of the network or the server, as a sentence without a full stop. After
+/// one, an optional file that seemed to be missing may exist after all.
+pub(crate) fn take_outage() -> Option<String> {
+    OUTAGE.take()
 }
 
-async fn load_if_there(path: &str) -> Option<Decoded<'static>> {
-    load(path)
+async fn translation_of(path: &str, urgency: Urgency) -> Option<Decoded<'static>> {
+    load_if_there(&(crate::kit::language::folder()? + path), urgency).await
+}
+
+async fn load_if_there(path: &str, urgency: Urgency) -> Option<Decoded<'static>> {
+    load(path, urgency)
         .await
         .ok()
         .filter(|file| !file.text.trim_start_matches('\u{feff}').trim_start().starts_with('<'))
 }
 
-async fn load(path: &str) -> Result<Decoded<'static>, String> {
-    let asked = request(&format!("{path}{}", build_query())).map_err(|_| say!("load.no-answer"))?;
-    let answer: Response = JsFuture::from(asked).await.map_err(|_| say!("load.no-answer"))?.unchecked_into();
+async fn load(path: &str, urgency: Urgency) -> Result<Decoded<'static>, String> {
+    let outage = |why: &str| {
+        OUTAGE.set(Some(say!("load.failed", place = path, why)));
+        why.to_owned()
+    };
+    let address = format!("{path}{}", build_query());
+    let asked = loader::text(&address, urgency).unwrap_or_else(|| window().fetch_with_str(&address));
+    let answer = JsFuture::from(asked).await.map_err(|_| outage(say!("load.no-answer")))?;
+    let answer: Response = answer.unchecked_into();
     if !answer.ok() {
-        return Err(say!("load.status", status = answer.status()));
+        let why = say!("load.status", status = answer.status());
+        return Err(if matches!(answer.status(), 408 | 429 | 500..) { outage(&why) } else { why });
     }
     let buffer = JsFuture::from(answer.array_buffer().map_err(|_| say!("load.no-text"))?).await;
-    Ok(decoding::decode_buffer(&buffer.map_err(|_| say!("load.cut-off"))?))
-}
-
-/// Starts a fetch that revalidates any cached copy, because teachers can edit the files without rebuilding
-/// the site.
-fn request(address: &str) -> Result<js_sys::Promise, JsValue> {
-    if let Some(answer) = loader::take_early_response(address) {
-        return Ok(answer);
-    }
-    let fetch: js_sys::Function = js_sys::Reflect::get(&window(), &"fetch".into())?.unchecked_into();
-    let options = js_sys::JSON::parse(r#"{"cache":"no-cache"}"#)?;
-    fetch.call2(&window(), &address.into(), &options).map(JsCast::unchecked_into)
+    Ok(decoding::decode_buffer(&buffer.map_err(|_| outage(say!("load.cut-off")))?))
 }
 
 /// Sleeps asynchronously for `time`.

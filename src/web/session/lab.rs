@@ -111,7 +111,7 @@ pub(crate) fn lab(page: Page, menus: Menus, frame: El) -> El {
     };
     let bench = el("main")
         .class("bench")
-        .has_by("inert", move || page.loading_protocols.get() > 0)
+        .has_by("inert", move || page.is_loading_protocol.get())
         .child(gallery::title(page, is_gallery_open))
         .shows(review)
         .shows(task_panels)

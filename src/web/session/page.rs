@@ -82,8 +82,8 @@ pub struct Page {
     pub(crate) is_projected: RwSignal<bool>,
     /// Whether the Lab's controls are revealed while a protocol is being presented.
     pub(crate) shows_controls: RwSignal<bool>,
-    /// The number of protocols that are waiting for the interpreter. The Lab takes no input meanwhile.
-    pub(crate) loading_protocols: RwSignal<u32>,
+    /// Whether a protocol is waiting for the interpreter. The Lab takes no input meanwhile.
+    pub(crate) is_loading_protocol: RwSignal<bool>,
     /// Whether the window is as narrow as a phone. If so, the guided form's time axis is vertical.
     pub is_phone: RwSignal<bool>,
     /// Whether a step's text and its stage share one column.
@@ -208,7 +208,7 @@ impl Page {
             is_embedded: host.is_embedded,
             is_projected: RwSignal::new(false),
             shows_controls: RwSignal::new(false),
-            loading_protocols: RwSignal::new(0),
+            is_loading_protocol: RwSignal::new(false),
             is_phone: RwSignal::new(false),
             is_one_column: RwSignal::new(false),
             is_compact: RwSignal::new(false),

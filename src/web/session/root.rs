@@ -75,13 +75,17 @@ async fn restore(visit: Visit, moment: StartTiming) -> Restored {
         address::resolve(&step).await;
     }
     let is_unvisited = guided::is_unvisited();
+    // Without its program, the session would lose its run, and then be saved like that.
+    if let Some(text) = found.record.as_ref().and_then(|record| lightcone_app::saved_program(&record.text)) {
+        interpreter::admit_with_retries(&text).await;
+    }
     if needs_every_scene(found.record.as_ref(), is_unvisited).await || scorm::is_package() {
         SplitPoint::Lessons.load().await;
     }
     // Keep the initial picture until the link's and the session's programs can run. If they cannot, the
     // editor shows why.
     if let Some(text) = sandbox::program_of(if let Route::LinkInLab(run) = route { run } else { link }) {
-        let _ = interpreter::admit(&text).await;
+        interpreter::admit_with_retries(&text).await;
         on_demand::EXTRAS.load().await;
     }
     routes::admit_protocol(route).await;

@@ -7,9 +7,10 @@ use lightcone_app::storage_keys::BORROWED_SCENE;
 use lightcone_course::lesson::Task;
 
 use crate::kit::el::{El, el};
+use crate::kit::loader::{self, Download};
 use crate::kit::prelude::*;
 use crate::kit::split::{BoxedFuture, SplitPoint, split};
-use crate::kit::{dom, entry, frame, storage};
+use crate::kit::{dom, entry, frame, storage, texts};
 use crate::shell::{form, library};
 
 thread_local! {
@@ -53,8 +54,12 @@ pub(crate) fn parse(fragment: &str) -> Route {
 
 /// Parses a URL fragment into a route, first fetching the lesson if the result depends on it.
 pub(crate) async fn resolve(fragment: &str) -> Route {
-    if let Some(id) = Route::unknown_lesson(fragment, &library::known) {
+    while let Some(id) = Route::unknown_lesson(fragment, &library::known) {
+        texts::take_outage();
         library::look_for(id).await;
+        // A screen's own address opens even if the server cannot say whether a lesson overrides it.
+        let (Route::Link(_), Some(why)) = (parse(fragment), texts::take_outage()) else { break };
+        loader::offer_retry(Download::Lesson, &why).await;
     }
     match parse(fragment) {
         Route::Lesson(route) if depends_on_text(&route) => {

@@ -138,8 +138,11 @@ fn invalid_address_changes_no_run() {
         assert!(open(&mut model, &format!("#home/two-phase-commit/{part}")).is_err(), "{part}");
         assert_eq!(fragment(&model), before);
     }
-    assert!(open(&mut model, "#home/raft/scenario=nothing").is_err());
-    assert_eq!(fragment(&model), before);
+    let lease = address::with_link(&visit("#home/lease")).expect("a protocol").to_fragment();
+    for other in ["#home/raft/scenario=nothing", "#home/raft/v2:AAAA", &lease[..lease.len() - 9]] {
+        assert!(open(&mut model, other).is_err(), "{other}");
+        assert_eq!(fragment(&model), before, "{other}");
+    }
 }
 
 #[test]

@@ -29,20 +29,28 @@ fn texts(files: &Files, name: &str) -> Vec<String> {
     files.0.keys().filter(is_needed).cloned().collect()
 }
 
+/// Returns the 32-bit FNV-1a hash of `content`, which `www/loader.js` computes during a download.
+fn checksum(content: &[u8]) -> u32 {
+    content.iter().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193))
+}
+
 /// Builds the page's inline start-up script from `www/loader.js`, its manifest, and `www/start.js`.
 ///
 /// # Errors
 /// Fails if a source file cannot be read.
-pub fn script(files: &Files, main: &Program, judge: &Program) -> TaskResult<String> {
+pub fn script(files: &Files, main: &Program, judge: &Program, is_release: bool) -> TaskResult<String> {
     let modules = files.0.iter().filter(|(name, _)| {
         [&main.wasm, &judge.wasm].contains(name) || POINTS.iter().any(|point| is_needed_by(point, name))
     });
     let lessons = files.0.keys().filter_map(|name| name.strip_circumfix("lessons/", ".md"));
+    // The development build's main module is so large that checking it would slow down every reload.
+    let checked = modules.clone().filter(|(name, _)| is_release || **name != main.wasm);
     let manifest = json!({
         "main": main.wasm,
         "judge": judge.wasm,
         "chunks": BTreeMap::from(POINTS.map(|point| (point, chunks(files, point)))),
         "sizes": BTreeMap::from_iter(modules.map(|(name, content)| (name, content.len()))),
+        "checksums": BTreeMap::from_iter(checked.map(|(name, content)| (name, checksum(content)))),
         "texts": BTreeMap::from(["play", "step"].map(|name| (name, texts(files, name)))),
         "lessons": Vec::from_iter(lessons),
         "interpreted": Vec::from_iter(protocols::all().into_iter().filter(|it| it.is_interpreted).map(|it| it.id)),

@@ -7,6 +7,7 @@ mod open;
 mod protocol;
 mod situation;
 
+use lightcone_app::lab::opening::saved_session;
 use lightcone_app::route::{Form, Route};
 use lightcone_app::subject::Subject;
 
@@ -34,6 +35,17 @@ pub(crate) fn new_tab_url(page: Page) -> String {
 /// Returns the URL fragment of the current run. See [`Route::of_run`].
 pub(crate) fn run_fragment(page: Page) -> String {
     page.read(Route::of_run).to_fragment()
+}
+
+/// Loads the program of the sandbox's saved session, if the Lab may be about to resume it for a lesson.
+pub(crate) async fn admit_saved_program(page: Page) {
+    let saved = page.read(|model| match model.guide().is_shown {
+        true => None,
+        false => saved_session(model, sandbox::ID).and_then(lightcone_app::saved_program),
+    });
+    if let Some(text) = saved {
+        interpreter::admit_with_retries(&text).await;
+    }
 }
 
 /// Opens the Lab to continue a run from another screen, given as `link`.

@@ -84,11 +84,12 @@ pub(crate) fn share_unrun_text(page: Page) -> Option<Vec<El>> {
 }
 
 /// Opens a shared `link` that contains a program with the source `text`. First loads the program into the
-/// interpreter, then passes the link to `follow`, even if loading failed. On failure, the editor shows the
-/// reason.
+/// interpreter, then passes the link to `follow`. A failed download can be retried. After any other failure,
+/// the link opens, and the editor shows the reason.
 pub(crate) fn follow_link(page: Page, link: String, text: String, follow: fn(Page, &str)) {
-    let is_decided = interpreter::is_admitted(&text) || interpreter::failure(&text).is_some();
-    let show = move |text: &str| {
+    let is_decided = interpreter::is_admitted(&text)
+        || interpreter::failure(&text).is_some_and(|why| !interpreter::is_temporary(&text, &why));
+    let show = move |link: String, text: &str| {
         page.remarks.update(|remarks| remarks.retain(|remark| !remark.is_of_link()));
         let is_guided =
             page.is_guided.get_untracked() || page.read(|model| Subject::of(model).own_program().is_none());
@@ -107,12 +108,21 @@ pub(crate) fn follow_link(page: Page, link: String, text: String, follow: fn(Pag
         }
     };
     if is_decided {
-        return show(&text);
+        return show(link, &text);
     }
     page.remarks.update(|remarks| remarks.push(BrowserNotice::Found(say!("sandbox.loading").to_owned())));
+    interpreter::forget_failure();
+    let opened_at = address::last_seen();
     spawn_local(async move {
-        let _ = interpreter::admit(&text).await;
-        show(&text);
+        match interpreter::admit(&text).await {
+            Err(why) if interpreter::is_temporary(&text, &why) => {
+                page.remarks.update(|remarks| remarks.retain(|it| !matches!(it, BrowserNotice::Found(_))));
+                if address::last_seen() == opened_at {
+                    page.host.after_retry(why, Box::new(move || follow_link(page, link, text, follow)));
+                }
+            }
+            _ => show(link, &text),
+        }
     });
 }
 
@@ -256,5 +266,5 @@ fn name_of(text: &str, otherwise: &str) -> String {
             .is_some_and(|word| !word.ends_with(':') || word.starts_with(char::is_uppercase))
     };
     let name = text.lines().map_while(|line| line.strip_prefix("//")).find(is_name);
-    name.unwrap_or(otherwise).trim().chars().take(60).collect()
+    lightcone_app::titles::shortened(name.unwrap_or(otherwise), 60)
 }

@@ -8,6 +8,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
 
 use super::{Host, Request};
+use crate::kit::loader::Download;
 use crate::kit::prelude::*;
 use crate::kit::split::{self, BoxedFuture, SplitPoint};
 use crate::kit::{frame, loader, panic};
@@ -100,6 +101,10 @@ impl Host {
             waiting.started.clone()
         });
         if let Some(started) = started.flatten() {
+            if self.session().is_none() {
+                // The start may be waiting for a download that failed before the visitor went elsewhere.
+                loader::resume_dismissed();
+            }
             let _ = JsFuture::from(started).await;
         }
     }
@@ -118,6 +123,18 @@ impl Host {
                 self.start_session().await;
             }
             if self.end_wait(wait) && self.is_ready(points) && !panic::is_dead() {
+                then();
+            }
+        });
+    }
+
+    /// Tells the visitor `why` the interpreter failed to load, and calls `then` when they press *Try again*. Until then,
+    /// the address and the open run stay as they are.
+    pub(crate) fn after_retry(self, why: String, then: Box<dyn FnOnce()>) {
+        let wait = self.begin_wait();
+        spawn_local(async move {
+            loader::offer_retry(Download::Interpreter, &why).await;
+            if self.end_wait(wait) {
                 then();
             }
         });

@@ -43,6 +43,7 @@ pub(crate) fn open(page: Page, route: Route) {
 
 /// Closes the dialogs and panels that would cover the content of `route`.
 pub(crate) fn close_dialogs(page: Page, route: &Route) {
+    page.is_loading_protocol.set(false);
     if page.read(|model| model.dialog.is_some()) {
         page.grading.set(Grading::Idle);
         page.send(Msg::Close);

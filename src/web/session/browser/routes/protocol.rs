@@ -41,8 +41,9 @@ async fn admit(programs: &[String]) -> Result<(), String> {
 /// Loads the programs of the protocol that `route` names, if any, so that the route opens without waiting.
 pub(crate) async fn admit_protocol(route: &Route) {
     if let Route::Protocol(route) = route {
-        // Opening the route reports a failure.
-        let _ = admit(&missing_programs(route, None)).await;
+        for text in missing_programs(route, None) {
+            interpreter::admit_with_retries(&text).await;
+        }
     }
 }
 
@@ -56,23 +57,26 @@ pub(super) fn open(page: Page, route: ProtocolRoute) {
     }
     let wait = page.host.begin_wait();
     interpreter::forget_failure();
-    page.loading_protocols.update(|count| *count += 1);
+    page.is_loading_protocol.set(true);
     wasm_bindgen_futures::spawn_local(async move {
         let admitted = admit(&programs).await;
-        page.loading_protocols.update(|count| *count -= 1);
         // The user may have gone elsewhere in the meantime.
-        if page.host.end_wait(wait) {
+        let is_wanted = page.host.end_wait(wait);
+        if !page.host.is_waiting() {
+            page.is_loading_protocol.set(false);
+        }
+        if is_wanted {
             match admitted {
                 Ok(()) => show(page, &route),
-                Err(why) => refuse(page, &why),
+                Err(why) => page.host.after_retry(why, Box::new(move || open(page, route))),
             }
         }
     });
 }
 
 fn show(page: Page, route: &ProtocolRoute) {
-    if let Err(why) = address::check(route) {
-        return refuse(page, &why);
+    if let Err(why) = address::check_with_link(route) {
+        return refuse(page, why);
     }
     opening::leave_link(page);
     let mut opened = Ok(());
@@ -80,14 +84,18 @@ fn show(page: Page, route: &ProtocolRoute) {
     guided::show(page, false);
     present::set(page, route.is_presented);
     window().scroll_to_with_x_and_y(0.0, 0.0);
-    match opened {
-        Ok(()) => {}
-        Err(OpenError::Invalid(why)) => refuse(page, &why),
-        // The link gets an error, or opens as a plain run.
-        Err(OpenError::OtherLink(link)) => page.host.request(Request::Route(Route::Link(link))),
+    if let Err(why) = opened {
+        refuse(page, why);
     }
 }
 
-fn refuse(page: Page, why: &str) {
-    page.send(Msg::Dialog(Dialog::BadLink(say!("lab.protocol-failed", why = why.trim_end_matches('.')))));
+fn refuse(page: Page, why: OpenError) {
+    match why {
+        OpenError::Invalid(why) => {
+            let why = why.trim_end_matches('.');
+            page.send(Msg::Dialog(Dialog::BadLink(say!("lab.protocol-failed", why))));
+        }
+        // The link gets an error, or opens as a plain run.
+        OpenError::OtherLink(link) => page.host.request(Request::Route(Route::Link(link))),
+    }
 }

@@ -1,0 +1,127 @@
+/*! Tests that a failed, stalled or damaged download keeps the address and the run, and can be retried. */
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { firstUnlessExtended } from "./extended.mjs";
+import { BLANK, DIST, pageTest } from "./harness.mjs";
+import { button, eventually, started } from "./words.mjs";
+
+/** Runs in the page. Turns on data-saver mode, so that no prefetch precedes a test's route. */
+const saveData = () => Object.defineProperty(navigator, "connection", { value: { saveData: true } });
+
+const VISITOR = { ...BLANK, guided: true, calm: true, expectProblems: true, before: saveData };
+const RUN = ".is-protocol .lab-verdicts li";
+const JUDGE = /\/judge-\w+\.wasm/;
+
+const card = (page) => page.locator(".loading-card");
+const hashOf = (page) => new URL(page.url()).hash;
+const title = (page) => page.locator(".scene h1").innerText();
+const goTo = (page, hash) => page.evaluate((hash) => (location.hash = hash), hash);
+const refuse = (route) => route.fulfill({ status: 503, body: "no" });
+
+/** Waits for the card to show `text`, repairs the server and presses *Try again*. */
+async function retry(context, page, pattern, text) {
+  await card(page).getByText(text).waitFor();
+  await context.unroute(pattern);
+  await button(page, "Try again").click();
+}
+
+for (const file of [JUDGE, /\/judge\.js/]) {
+  pageTest(`a protocol keeps its address and its run if ${file} fails after a reload`, VISITOR, async ({ context, another }) => {
+    const page = await another({ hash: "#home/paxos", waitFor: RUN });
+    const reliable = page.getByRole("switch", { name: "The network is reliable" });
+    await reliable.click();
+    await eventually.match(() => hashOf(page), /^#home\/paxos\/v\d/);
+    const address = hashOf(page);
+    await context.route(file, refuse);
+    await page.reload();
+    await card(page).getByText("Could not load the interpreter").waitFor();
+    assert.equal(hashOf(page), address);
+
+    // The stored session must hold the run too.
+    await page.evaluate(() => history.replaceState(history.state, "", "#lab"));
+    await page.reload();
+    await retry(context, page, file, "Could not load the interpreter");
+    await page.locator(RUN).first().waitFor();
+    assert.match(await title(page), /Paxos/);
+    assert.equal(await reliable.isChecked(), false);
+  });
+}
+
+pageTest("a requested protocol waits for a retry, and the open one stays usable", VISITOR, async ({ context, another }) => {
+  await context.route(JUDGE, refuse);
+  const page = await another({ hash: "#home/raft", waitFor: RUN });
+  await goTo(page, "#home/paxos/scenario=duel");
+  await card(page).getByText("Could not load the interpreter").waitFor();
+  assert.deepEqual([hashOf(page), await page.locator("dialog[open], .bench[inert]").count()], ["#home/paxos/scenario=duel", 0]);
+  await retry(context, page, JUDGE, "Could not load");
+  await eventually.match(() => title(page), /Paxos/);
+  assert.deepEqual([hashOf(page), await card(page).count()], ["#home/paxos/scenario=duel", 0]);
+});
+
+pageTest("after a deployment, the requested protocol opens", VISITOR, async ({ context, another }) => {
+  await context.route(JUDGE, (route) => route.fulfill({ status: 404, body: "no" }));
+  const page = await another({ hash: "#home/raft", waitFor: RUN });
+  const newer = readFileSync(join(DIST, "index.html"), "utf8").replace(/(lightcone-build" content=")\w+/, "$1new");
+  await context.route(/lightcone\/$/, (route) => route.fulfill({ contentType: "text/html", body: newer }));
+  await goTo(page, "#home/paxos/scenario=duel");
+  await card(page).getByText("Lightcone has been updated").waitFor();
+  await context.unroute(JUDGE);
+  await page.locator(".scene h1", { hasText: "Paxos" }).waitFor();
+  assert.equal(hashOf(page), "#home/paxos/scenario=duel");
+});
+
+for (const [file, hash, shown] of firstUnlessExtended([
+  [JUDGE, "#home/paxos", RUN],
+  [/\/lessons\/thruster\.md/, "#thruster", ".answer"],
+  [/\/lightcone-\w+\.js$/, "#draw", ".sketch"],
+])) {
+  pageTest(`a stalled request for ${file} offers a fresh one`, VISITOR, async ({ context, another }) => {
+    // Playwright would release the first request if the route expired.
+    let requests = 0;
+    await context.route(file, (route) => requests++ && route.fallback());
+    const page = await another({ hash, waitFor: null });
+    await button(page, "Try again").click();
+    await page.locator(shown).first().waitFor();
+    assert.equal(await card(page).count(), 0);
+  });
+}
+
+pageTest("a module with damaged data is downloaded again, and then reported", VISITOR, async ({ context, another }) => {
+  let requests = 0;
+  await context.route(JUDGE, (route) => {
+    requests += 1;
+    const body = readFileSync(join(DIST, route.request().url().split("/").at(-1)));
+    // A change of this text leaves the module valid.
+    body[body.lastIndexOf("overflow")] ^= 1;
+    assert.ok(WebAssembly.validate(body));
+    return route.fulfill({ contentType: "application/wasm", body });
+  });
+  const page = await another({ hash: "#home/raft", waitFor: RUN });
+  await goTo(page, "#home/paxos");
+  await retry(context, page, JUDGE, "Could not load the interpreter");
+  await eventually.match(() => title(page), /Paxos/);
+  assert.equal(requests, 2);
+});
+
+pageTest("a teacher's lesson that the server fails to send is not a broken link", VISITOR, async ({ context, another }) => {
+  const file = /\/lessons\/week-3\.md/;
+  await context.route(file, refuse);
+  const page = await another({ hash: "#week-3", waitFor: null });
+  await card(page).getByText("HTTP status 503").waitFor();
+  assert.equal(hashOf(page), "#week-3");
+  await context.unroute(file);
+  const body = "# Homework\n\nscene: thruster\n\n## Ready? {#ready}\n\n- **Yes**\n- No\n\n```run\nuntil: 1 ms\n```\n";
+  await context.route(file, (route) => route.fulfill({ body }));
+  await button(page, "Try again").click();
+  await started(page);
+  await page.locator("#step-heading").waitFor();
+});
+
+pageTest("a refused link to another protocol leaves the open one", VISITOR, async ({ another }) => {
+  const page = await another({ hash: "#home/raft", waitFor: RUN });
+  await goTo(page, "#home/lease/v2:AAAA");
+  await button(page, "Keep my session").click();
+  assert.match(await title(page), /Raft/);
+});
