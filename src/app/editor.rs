@@ -278,7 +278,7 @@ impl Editor {
             return;
         }
         let selected = self.selected;
-        let source = view.write(&self.source);
+        let source = view.write(&self.source, self.chosen_diagram().map(|(_, diagram)| diagram));
         self.change(&source, branches::moved(&self.branches, &self.source, &source));
         self.selected = selected;
     }
@@ -286,7 +286,7 @@ impl Editor {
     /// Removes everything from the figure except its lanes.
     pub fn clear(&mut self) {
         let view = View::read(&self.source).unwrap_or(View { stamps: self.stamps, is_monochrome: false });
-        self.replace(&view.write(&sketch::empty(&self.shown.diagram.lanes)));
+        self.replace(&view.write(&sketch::empty(&self.shown.diagram.lanes), None));
     }
 
     /// Adds a lane after the others.

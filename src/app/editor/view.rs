@@ -1,7 +1,11 @@
 //! A figure's display options. They are stored as a comment in the source, so that links and saved figures
 //! keep them.
 
-const PREFIX: &str = "# view:";
+use lightcone_formats::notation::sequence::{Diagram, Language};
+
+const TAG: &str = " view:";
+/// The characters that indent a diagram, also in a Markdown quotation.
+const MARGIN: [char; 3] = [' ', '\t', '>'];
 const MONOCHROME: &str = "black-and-white";
 
 /// The kind of timestamps shown next to a figure's events.
@@ -39,10 +43,12 @@ pub struct View {
 }
 
 impl View {
-    /// Parses the display options from the `# view:` comment in `source`, if there is one.
+    /// Parses the display options from a comment such as `# view: vector` in `source`, if there is one.
     pub(super) fn read(source: &str) -> Option<Self> {
         source.lines().find_map(|line| {
-            let mut words = line.strip_prefix(PREFIX)?.split_whitespace();
+            let (sign, options) = line.split_once(TAG)?;
+            let is_comment = sign == "#" || ["%%", "'"].contains(&sign.trim_start_matches(MARGIN));
+            let mut words = is_comment.then_some(options)?.split_whitespace();
             let first = words.next()?;
             let stamps = Stamps::ALL.into_iter().find(|stamps| stamps.id() == first)?;
             let rest = Vec::from_iter(words);
@@ -51,10 +57,31 @@ impl View {
         })
     }
 
-    /// Returns `source` with its `# view:` comment set to these options.
-    pub(super) fn write(self, source: &str) -> String {
-        let choice = [PREFIX, self.stamps.id(), if self.is_monochrome { MONOCHROME } else { "" }].join(" ");
-        let others = source.lines().filter(|line| Self::read(line).is_none());
-        [choice.trim_end()].into_iter().chain(others).flat_map(|line| [line, "\n"]).collect()
+    /// Returns `source` with its comment set to these options. If the source shows a sequence `diagram`, the comment
+    /// goes below that diagram's header, in its language.
+    pub(super) fn write(self, source: &str, diagram: Option<&Diagram>) -> String {
+        let (sign, above) = match diagram.map(|it| (it.language, it.line as usize)) {
+            Some((Language::Mermaid, header)) => ("%%", header),
+            Some((Language::PlantUml, header)) => ("'", header),
+            None => ("#", 0),
+        };
+        let mut lines = Vec::from_iter(source.lines());
+        let is_view = |line: &&str| Self::read(line).is_some();
+        // A document with several diagrams keeps its comment in place, so that no other line moves.
+        let own = lines.iter().position(|line| is_view(line) && above > 0 && !line.starts_with('#'));
+        let (place, start) = match own {
+            Some(own) => (own, lines[own].split_once(TAG).unwrap_or_default().0.to_owned()),
+            None => {
+                let header = lines.iter().take(above).next_back().copied().unwrap_or_default();
+                let margin = &header[..header.len() - header.trim_start_matches(MARGIN).len()];
+                (above.min(lines.len()), [margin, sign].concat())
+            }
+        };
+        let colours = if self.is_monochrome { MONOCHROME } else { "" };
+        let comment = format!("{start}{TAG} {} {colours}", self.stamps.id());
+        let place = lines[..place].iter().filter(|line| !is_view(line)).count();
+        lines.retain(|line| !is_view(line));
+        lines.insert(place, comment.trim_end());
+        lines.into_iter().flat_map(|line| [line, "\n"]).collect()
     }
 }

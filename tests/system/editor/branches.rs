@@ -153,7 +153,8 @@ fn editor_keeps_branches_through_typing_saving_and_sharing() {
     for text in [editor.saved(), editor.shared()] {
         let opened = Editor::with_diagrams(&text, Stamps::Lamport);
         assert_eq!((drawn(&opened).as_str(), opened.view().stamps), (cached, Stamps::Vector));
-        assert!(opened.source().contains(NESTED) && !opened.source().contains("branches"));
+        assert!(opened.source().replace("%% view: vector\n", "").contains(NESTED));
+        assert!(!opened.source().contains("branches"));
     }
     editor.add_lane();
     assert!(editor.outline().is_some() && editor.caption().0.contains("Only the shown branches"));

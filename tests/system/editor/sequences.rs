@@ -277,12 +277,46 @@ fn editor_keeps_mermaid_source_until_the_first_graphical_edit() {
     assert_eq!((editor.source(), editor.selected_line()), (notes, Some(8)));
     editor.set_view(View { stamps: Stamps::Vector, ..editor.view() });
     let viewed = editor.source().to_owned();
-    assert!(viewed.ends_with(notes) && editor.diagram().lanes == ["C", "D"]);
+    assert_eq!(viewed, notes.replace("loop", "%% view: vector\nloop"));
+    assert_eq!(editor.diagram().lanes, ["C", "D"]);
     editor.add_lane();
     assert!(editor.diagrams().is_empty() && editor.source().contains("C -> D: two"), "{}", editor.source());
     assert_eq!((editor.view().stamps, editor.diagram().lanes.len()), (Stamps::Vector, 3));
     editor.undo();
     assert!(editor.source() == viewed && editor.diagram().lanes == ["C", "D"]);
+}
+
+#[test]
+fn view_is_stored_as_a_comment_in_the_language_of_the_diagram() {
+    for (before, after) in [
+        ("sequenceDiagram\nA->>B: x\n", "sequenceDiagram\n%% view: vector\nA->>B: x\n"),
+        ("# view: none\nsequenceDiagram\nA->>B: x\n", "sequenceDiagram\n%% view: vector\nA->>B: x\n"),
+        ("@startuml\nA -> B: x\n@enduml\n", "@startuml\n' view: vector\nA -> B: x\n@enduml\n"),
+        (
+            "---\ntitle: T\n---\nsequenceDiagram\nA->>B: x\n",
+            "---\ntitle: T\n---\nsequenceDiagram\n%% view: vector\nA->>B: x\n",
+        ),
+        (
+            "> ```mermaid\n> sequenceDiagram\n> A->>B: x\n> ```\n",
+            "> ```mermaid\n> sequenceDiagram\n> %% view: vector\n> A->>B: x\n> ```\n",
+        ),
+        ("A -> B: x\n", "# view: vector\nA -> B: x\n"),
+    ] {
+        let mut editor = Editor::with_diagrams(before, Stamps::None);
+        for stamps in [Stamps::Lamport, Stamps::Vector] {
+            editor.set_view(View { stamps, ..editor.view() });
+        }
+        assert_eq!((editor.source(), editor.mistakes().len()), (after, 0));
+        assert_eq!(Editor::with_diagrams(&editor.shared(), Stamps::None).view().stamps, Stamps::Vector);
+    }
+}
+
+#[test]
+fn automatic_names_are_cut_after_a_word() {
+    let short = |name| lightcone_app::titles::shortened(name, 14);
+    assert_eq!(short(" Shop, Bank, Bo "), "Shop, Bank, Bo");
+    assert_eq!(short("Shop, Bank, Books"), "Shop, Bank…");
+    assert_eq!(short("A Größenwahnsinniger"), "A Größenwahns…");
 }
 
 #[test]
