@@ -83,7 +83,7 @@ impl Model {
         } else {
             self.match_step_and_scene(is_named);
             self.lesson.watch_mut().is_opened = is_named;
-            super::lab::open_run_of_lesson(self);
+            super::lab::open_run_of_lesson(self, is_named);
         }
     }
 

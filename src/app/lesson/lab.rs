@@ -131,19 +131,23 @@ pub fn choose(model: &mut Model, id: &str) {
 }
 
 /// Starts a lesson's run once the lesson file has loaded. Does nothing unless the user chose the lesson from
-/// the menu, or the session still has the default program instead of the lesson's.
-pub(super) fn open_run_of_lesson(model: &mut Model) {
+/// the menu, or the session has another program than the step's. `is_step_named` is whether the URL names the step.
+pub(super) fn open_run_of_lesson(model: &mut Model, is_step_named: bool) {
     let (id, present) = (model.lesson_id(), model.guide().step);
     let is_chosen = model.page.opening.take() == Some(id);
     let run_of = |step: usize| Some((step, &model.guide().run_of_step(step)?.spec));
     let has_program = |(_, run): &(usize, &RunSpec)| run.program().is_some();
-    let found = if is_chosen {
-        let steps = 0..model.guide().lesson(id).map_or(0, |lesson| lesson.steps.len());
-        let mut runs = std::iter::once(present).chain(steps).filter_map(run_of);
-        runs.clone().find(has_program).or_else(|| runs.next())
-    } else {
-        let is_blank = model.program() == Some(scenes::sandbox::DEFAULT) && !model.session.is_modified();
-        run_of(present).filter(has_program).filter(|_| is_blank && !model.is_guided())
+    let steps = 0..model.guide().lesson(id).map_or(0, |lesson| lesson.steps.len());
+    let mut runs = std::iter::once(present).chain(steps).filter_map(run_of);
+    // The sandbox and all lessons with programs share one saved session.
+    let is_foreign = |wanted: &str, running: &str| {
+        let is_of_lesson = runs.clone().any(|(_, run)| run.program() == Some(running));
+        wanted != running && if is_of_lesson { is_step_named } else { !is_edit_of(model, wanted, running) }
+    };
+    let found = match (run_of(present).and_then(|(_, run)| run.program()), model.program()) {
+        _ if is_chosen => runs.clone().find(has_program).or_else(|| runs.next()),
+        (Some(wanted), Some(running)) if is_foreign(wanted, running) => run_of(present),
+        _ => None,
     };
     let Some((step, run)) = found.map(|(step, run)| (step, run.clone())) else { return };
     if step != present {
@@ -154,6 +158,15 @@ pub(super) fn open_run_of_lesson(model: &mut Model) {
     model.update(Msg::Seek(0));
     pacing::by_events(model);
     start(model);
+}
+
+/// Returns whether `edited` may be the learner's version of the step's program `given`. It then begins with the
+/// same comments, which hold the title and the nodes.
+fn is_edit_of(model: &Model, given: &str, edited: &str) -> bool {
+    let comments = |text| str::lines(text).take_while(|line| line.starts_with("//"));
+    // An answer can change the program too, and a step without a run shows what the previous one has left.
+    let is_editable = model.text_to_mend().is_some() || model.guide().asks() || model.present_run().is_none();
+    is_editable && comments(given).eq(comments(edited))
 }
 
 /// Starts playback. With reduced motion or in the `debris` scene, a run that has not begun is shown in full
