@@ -265,6 +265,15 @@ pageTest("a chosen branch survives a reload, a link and a run", DRAW, async ({ p
   await eventually.equal(() => menu(other).inputValue(), "0");
   await openSource(other);
   assert.equal(await source(other), text);
+
+  // A branch that is chosen in the Lab is saved too.
+  await page.keyboard.press("Escape");
+  await button(page, "Run").click();
+  await page.locator(".diagram-assumptions select").first().selectOption({ label: "not cached" });
+  await page.evaluate(() => (location.hash = "#draw"));
+  await eventually.equal(() => menu(page).inputValue(), "1");
+  await page.reload();
+  await eventually.equal(() => menu(page).inputValue(), "1");
 });
 
 /** Returns the sorted texts of the saved diagrams, without duplicates. */

@@ -44,6 +44,24 @@ fn connects(text: &str, one: u32, other: u32) -> bool {
 }
 
 #[test]
+fn a_link_shows_the_question_whose_run_it_holds() {
+    let all = questions(ORDER);
+    assert!(all.len() > review::FIRST_SHOWN);
+    for (question, status) in all.iter().flat_map(|it| [(it, Status::Open), (it, Status::Handled)]) {
+        let mut author = opened(ORDER);
+        review::play(&mut author, question);
+        review::answer(&mut author, question, status);
+        let mut model = Model::new(lightcone_course::scenes::OPENING);
+        model.dispatch(Msg::Open(author.link().write()));
+        let mut list = List::new(&plan(&model), assumptions::flipped(&model));
+        let played = list.show_played(&model).unwrap();
+        // Two open questions may have the same run.
+        assert!(played.key == question.key || status == Status::Open, "{}", question.key);
+        assert!(review::is_shown(&author, &played) && list.rows().contains(&played));
+    }
+}
+
+#[test]
 fn each_question_plays_a_run_whose_captions_name_only_its_own_steps() {
     let mut stories = String::new();
     for text in NAMES.map(input).into_iter().chain([TICKETS, TRANSFER].map(str::to_owned)) {

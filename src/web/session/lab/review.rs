@@ -7,12 +7,14 @@ mod questions;
 use std::sync::Arc;
 
 use lightcone_analysis::outline::Choice;
+use lightcone_app::editor::{Editor, Stamps};
 use lightcone_app::lab::drawing::{self, assumptions};
 use lightcone_app::screen::Choices;
 use lightcone_course::scenes::drawing::Plan;
 
 use super::switches::switch;
 use super::tools::field;
+use crate::kit::drafts::{self, DRAW};
 use crate::kit::el::{El, el};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
@@ -67,8 +69,18 @@ fn branch_menu(page: Page, choices: Memo<Vec<Choice>>, index: usize) -> El {
                 model.notice(why);
             }
         });
+        save_branches(page);
     };
     field(&say!("review.branch", n = index + 1), options, choose)
+}
+
+/// Saves the chosen branches to the figure in this tab's Draw, if that is the open diagram.
+fn save_branches(page: Page) {
+    let Some((saved, open)) = drafts::last(DRAW).zip(page.read(drawing::editable_text)) else { return };
+    let mut editor = Editor::with_diagrams(&saved, Stamps::None);
+    if !editor.open_linked(&open) {
+        drafts::keep(DRAW, &editor.saved());
+    }
 }
 
 fn guesses(plan: &Plan) -> Option<Vec<String>> {

@@ -5,13 +5,17 @@ use std::sync::Arc;
 use lightcone_course::scenes::drawing::Plan;
 use lightcone_course::scenes::drawing::sequence::Flipped;
 
-use super::{Question, Questions, Status, questions};
+use super::{Question, Questions, Status, is_shown, questions};
+use crate::Model;
 use crate::lab::drawing::illustration::run_alike;
+use crate::lab::protocol;
 
 /// The number of questions that are shown at first.
 pub const FIRST_SHOWN: usize = 3;
 /// The number of questions that one press unfolds.
 const UNFOLDED: usize = 10;
+/// The number of questions that are simulated in search of the open run, which may be the user's own.
+const MAX_SEARCHED: usize = 60;
 
 /// A list that shows the first few questions, and as many more as it takes to show a few open ones. A row stays
 /// once it is shown, so that its answer can be changed.
@@ -59,6 +63,29 @@ impl List {
             let Some(index) = self.first_folded() else { break };
             self.show(index);
         }
+    }
+
+    /// Shows the question whose run is open in `model`, even if it would be folded, and returns it. If several
+    /// questions have that run, an answered one is preferred.
+    pub fn show_played(&mut self, model: &Model) -> Option<Question> {
+        if protocol::is_unchanged(model) {
+            return None;
+        }
+        let has_answers = self.plan.sequence().is_some_and(|it| !it.answers().is_empty());
+        let (mut index, mut played) = (0, None);
+        while index < MAX_SEARCHED.max(self.found.len()) && self.reach(index) {
+            if is_shown(model, &self.found[index]) {
+                if !has_answers || self.found[index].status(&self.plan) != Status::Open {
+                    played = Some(index);
+                    break;
+                }
+                played.get_or_insert(index);
+            }
+            index += 1;
+        }
+        let played = played?;
+        self.show(played);
+        Some(self.found[played].clone())
     }
 
     /// Returns the questions that are shown, in order.

@@ -96,17 +96,19 @@ impl Panel {
     /// Keeps `list` and the rows up to date.
     fn follow_diagram(self, list: Rc<RefCell<Option<List>>>) {
         let flipped = self.page.part(assumptions::flipped);
+        let mut earlier = None::<Arc<Plan>>;
         follow(move || {
             let (Some(plan), flipped) = (self.plan.get(), flipped.get()) else { return };
             let mut list = list.borrow_mut();
-            let is_new = list.is_none();
             let list = list.get_or_insert_with(|| List::new(&plan, flipped));
             // A question's run may flip a switch, which must not change the list under the user's finger.
             let flipped = if self.played().is_some() { list.flipped() } else { flipped };
             list.update(&plan, flipped);
-            self.show(list);
             // A link or a reload can open with a question's run.
-            if let Some(question) = self.played().filter(|_| is_new) {
+            let is_other = earlier.replace(Arc::clone(&plan)).is_none_or(|it| it.steps != plan.steps);
+            let played = if is_other { self.page.read(|model| list.show_played(model)) } else { None };
+            self.show(list);
+            if let Some(question) = played {
                 self.opened.set(question.key.clone());
                 dom::when_settled(move || self.page.change(|model| review::adopt(model, &question)));
             }
