@@ -19,6 +19,7 @@ mod frames;
 mod gallery;
 mod imports;
 mod lanes;
+mod lesson_programs;
 mod page_controls;
 mod picture;
 mod pin;

@@ -90,6 +90,9 @@ impl Editor {
         let unanswered = |text| significant_lines(text).filter(|line| addressed(line).is_none());
         if version.source != self.source && unanswered(&version.source).eq(unanswered(&self.source)) {
             self.advance(version);
+        } else if version.source == self.source {
+            // The Lab also saves its choice of branches.
+            self.change(&version.source, version.branches);
         }
     }
 }

@@ -132,6 +132,7 @@ impl Editor {
 
     /// Copies the display options of the current source into the converted source `translation`.
     fn with_view(&self, translation: &str) -> String {
-        View::read(&self.source).map_or_else(|| translation.to_owned(), |view| view.write(translation))
+        let Some(view) = View::read(&self.source) else { return translation.to_owned() };
+        view.write(translation, (self.find_diagrams)(translation, &Branches::new()).first())
     }
 }

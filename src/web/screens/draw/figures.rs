@@ -193,7 +193,7 @@ pub(super) fn name(draft: &Draft) -> String {
     }
     let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
     let title = lines.clone().find_map(|line| line.strip_prefix("title")?.strip_prefix([' ', ':']));
-    let short = |name: &str| name.trim().chars().take(MAX_NAME).collect::<String>();
+    let short = |name: &str| lightcone_app::titles::shortened(name, MAX_NAME);
     let diagram = sequence::read(text).into_iter().nth(details.diagram);
     let document = diagram.as_ref().map_or_else(|| Document::read(text), sequence::Diagram::document);
     // The parser removes the quotes around a title.

@@ -212,6 +212,7 @@ pub(crate) fn fetch_and_begin(page: Page, id: &'static str) {
         let lesson = library::load(id).await;
         if lesson.as_ref().is_ok_and(on_demand::is_used_by_lesson) {
             on_demand::EXTRAS.load().await;
+            routes::admit_saved_program(page).await;
         }
         // Another lesson may have been opened in the meantime.
         if page.read(|model| model.lesson_id() != id || model.has_lesson() || !Subject::of(model).can_run()) {
