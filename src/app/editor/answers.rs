@@ -129,6 +129,9 @@ impl Editor {
         let version: Version = self.read_saved(saved);
         if version.source != self.source && unanswered(&version.source).eq(unanswered(&self.source)) {
             self.advance(version);
+        } else if version.source == self.source {
+            // The Lab also saves its choice of branches.
+            self.change(&version.source, version.branches);
         }
     }
 }
