@@ -67,7 +67,7 @@ pub use network::{Choice, InFlight};
 pub use node::{NodeSpec, NodeStatus, Role};
 pub use note::{Call, Note, NoteKind};
 pub use packet::{Class, FateEntry, FateUnit, Outcome};
-pub use program::{Actor, Incoming, Order, Program, ProgramObject, Spawn};
+pub use program::{Actor, Incoming, Order, Program, ProgramObject, Spawn, WrongProgram};
 pub use queue::Queue;
 pub use recording::{Position, Recording};
 pub use rule::{Rule, RuleValue};

@@ -38,7 +38,12 @@ impl ElectionState {
 impl Elections<'_> {
     fn with_leaders(&self, moment: Moment, mut led: [u8; 4]) -> ElectionState {
         for node in NodeId::first(self.members) {
-            let term = self.orders.node(&moment, node).program::<Member>().and_then(Member::leads);
+            let term = self
+                .orders
+                .node(&moment, node)
+                .program::<Member>()
+                .expect("a member")
+                .and_then(Member::leads);
             if let Some(term) = term {
                 led[term as usize] |= 1 << node.0;
             }
@@ -60,7 +65,9 @@ impl System for Elections<'_> {
         choices.retain(|choice| match choice {
             Step::Timer(node, _) => {
                 let node = self.orders.node(&state.0, *node);
-                node.program::<Member>().is_some_and(|it| it.leads().is_none() && it.term() < self.last)
+                node.program::<Member>()
+                    .expect("a member")
+                    .is_some_and(|it| it.leads().is_none() && it.term() < self.last)
             }
             _ => true,
         });
@@ -201,7 +208,7 @@ const B: NodeId = NodeId(4);
 impl Quorums<'_> {
     fn answers(&self, moment: &Moment, client: NodeId) -> (Vec<u32>, bool) {
         let node = self.orders.node(moment, client);
-        let customer = node.program::<Customer>().expect("nobody crashes");
+        let customer = node.program::<Customer>().expect("a customer").expect("nobody crashes");
         (customer.answers().to_vec(), customer.is_waiting())
     }
 
@@ -227,8 +234,13 @@ impl System for Quorums<'_> {
         // Only the designated next leader may time out.
         choices.retain(|choice| match choice {
             Step::Timer(node, _) => {
-                let has_run =
-                    || self.orders.node(&state.0, *node).program::<Member>().is_none_or(|it| it.term() > 1);
+                let has_run = || {
+                    self.orders
+                        .node(&state.0, *node)
+                        .program::<Member>()
+                        .expect("a member")
+                        .is_none_or(|it| it.term() > 1)
+                };
                 Some(*node) == self.heir && !has_run()
             }
             _ => true,

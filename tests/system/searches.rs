@@ -65,6 +65,29 @@ fn counterexample_replaces_the_lesson_diagram_until_a_control_changes() {
     assert_eq!(model.settings(), begun(TASK).settings());
 }
 
+#[test]
+fn no_search_is_offered_for_programs_that_it_cannot_check() {
+    for (recovery, is_offered) in [("off", true), ("on", false)] {
+        let run = RunSpec::of(scenes::find("answer-first").expect("a scene"));
+        let mut model = Model::new(scenes::OPENING);
+        let run = run.with_dials(&[("protocol.recovery", recovery)]).expect("a choice");
+        model.dispatch(Msg::Open(screen::run_link(run)));
+        assert_eq!(screen::search_offer(&model).is_some(), is_offered, "{recovery}");
+    }
+}
+
+#[test]
+fn property_says_so_if_it_cannot_read_a_program() {
+    for (id, property) in [("causal-broadcast", "broadcast-delivered"), ("lease", "lease-progress")] {
+        let protocol = lightcone_course::protocols::load(id).expect("a protocol");
+        let run = protocol.run.spec.clone().with_dials(&[("protocol.recovery", "off")]).expect("a choice");
+        let all = protocol.properties(&run, &run.start(), true);
+        let found = all.iter().find(|it| it.id == property).expect("a property");
+        assert_eq!(found.verdict, scenes::Verdict::Undecided, "{id}");
+        assert!(found.detail.contains("cannot be checked"), "{id}: {}", found.detail);
+    }
+}
+
 fn memory() -> i64 {
     let run = RunSpec::of(scenes::find("antarctica").expect("a scene"));
     run.with_dials(&[("antarctica.votes", "memory")]).expect("a choice").settings().dials["antarctica.votes"]

@@ -2,10 +2,12 @@
 //!
 //! Must not depend on any particular scene, or on who uses the result.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use lightcone_engine::base::{Cause, Chance, NodeId, Seed};
-use lightcone_engine::sim::BadSetting;
+use lightcone_engine::sim::{BadSetting, WrongProgram};
+use lightcone_words::translated;
 
 use super::orders::{Moment, Orders, Powers, Step};
 use super::search::{Outcome, Search, System};
@@ -33,6 +35,8 @@ type AnnotatedState = (Moment, u32);
 struct Bounded {
     claim: &'static EveryOrder,
     orders: Orders,
+    /// Whether one of the claim's functions has failed to read a program, so that the search proves nothing.
+    is_blind: Cell<bool>,
 }
 
 impl System for Bounded {
@@ -46,14 +50,14 @@ impl System for Bounded {
     fn choices(&self, (moment, _): &AnnotatedState, choices: &mut Vec<Step>) {
         self.orders.choices(moment, choices);
         choices.retain(|choice| match choice {
-            Step::Timer(node, _) => (self.claim.loses_patience)(&self.orders.node(moment, *node)),
+            Step::Timer(node, _) => self.seen((self.claim.loses_patience)(&self.orders.node(moment, *node))),
             _ => true,
         });
     }
 
     fn next(&self, (moment, noted): &AnnotatedState, choice: &Step) -> AnnotatedState {
         let next = self.orders.next(moment, choice);
-        let noted = self.claim.notes.map_or(0, |notes| notes(*noted, &self.orders.nodes(&next)));
+        let noted = self.claim.notes.map_or(0, |notes| self.seen(notes(*noted, &self.orders.nodes(&next))));
         (next, noted)
     }
 
@@ -64,7 +68,13 @@ impl System for Bounded {
 
 impl Bounded {
     fn is_broken(&self, (moment, noted): &AnnotatedState) -> bool {
-        (self.claim.is_broken)(&self.orders.nodes(moment), *noted)
+        self.seen((self.claim.is_broken)(&self.orders.nodes(moment), *noted))
+    }
+
+    /// Unwraps the result of one of the claim's functions, and records a failure in `is_blind`.
+    fn seen<T: Default>(&self, result: Result<T, WrongProgram>) -> T {
+        self.is_blind.set(self.is_blind.get() || result.is_err());
+        result.unwrap_or_default()
     }
 }
 
@@ -100,11 +110,12 @@ impl Searching {
     /// Starts a search for a violation of `claim`, using the scene and settings of the run `dials`.
     ///
     /// # Errors
-    /// Fails if a setting is not valid for the scene.
+    /// Fails if a setting is not valid for the scene, or selects programs that the search cannot check.
     pub fn new(claim: &'static EveryOrder, dials: &RunSpec) -> Result<Self, BadSetting> {
         let run = claim.run(dials)?;
         let powers = Powers { losses: claim.losses, crashes: claim.crashes };
-        let bounded = Rc::new(Bounded { claim, orders: Orders::new(run.setup(), powers) });
+        let orders = Orders::new(run.setup(), powers);
+        let bounded = Rc::new(Bounded { claim, orders, is_blind: Cell::new(false) });
         let of = Rc::clone(&bounded);
         let is_bad = move |state: &AnnotatedState| of.is_broken(state);
         let search = Search::new(Rc::clone(&bounded), Box::new(is_bad) as ViolationCheck, MAX);
@@ -119,6 +130,9 @@ impl Searching {
     /// Expands up to `states` more states. Returns the result, or `None` if the search has not finished.
     pub fn advance(&mut self, states: usize) -> Option<Found> {
         Some(match self.search.advance(states)? {
+            Outcome::Complete if self.bounded.is_blind.get() => {
+                Found::Unproven(translated!("orders.wrong-program"))
+            }
             Outcome::Complete => {
                 self.bounded.orders.gaps().first().map_or(Found::Nothing, |gap| Found::Unproven(gap))
             }

@@ -145,7 +145,7 @@ impl Odds {
                 break;
             }
         }
-        matches!((self.claim.check)(&Evidence::new(&engine, &self.spec, is_over)), Verdict::Broken(_))
+        matches!(self.claim.verdict(&Evidence::new(&engine, &self.spec, is_over)), Verdict::Broken(_))
     }
 }
 

@@ -70,7 +70,7 @@ pub fn is_searchable(scene: &Scene) -> bool {
 /// searched.
 ///
 /// # Errors
-/// Fails if a setting is not valid for the scene.
+/// Fails if a setting is not valid for the scene, or selects programs that the search cannot check.
 pub fn start(run: &RunSpec) -> Result<Option<Box<dyn Searcher>>, BadSetting> {
     let Some(entry) = scenes::entry(run.scene.id) else { return Ok(None) };
     match (entry.every_order, entry.conversations) {

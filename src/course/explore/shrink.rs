@@ -163,7 +163,7 @@ impl Trial {
     }
 
     fn verdict(&self, engine: &Engine, spec: &RunSpec, is_over: bool) -> Verdict {
-        (self.claim.check)(&Evidence::new(engine, spec, is_over))
+        self.claim.verdict(&Evidence::new(engine, spec, is_over))
     }
 }
 

@@ -90,7 +90,7 @@ impl Sweep {
         // A run that was stopped by a resource limit does not count as finished.
         let is_over = ended.is_over();
         let evidence = Evidence::new(&engine, &self.spec, is_over);
-        let find = |&claim: &&'static Claim| Finding { claim, verdict: (claim.check)(&evidence) };
+        let find = |&claim: &&'static Claim| Finding { claim, verdict: claim.verdict(&evidence) };
         let findings: Vec<Finding> = self.claims.iter().map(find).collect();
         self.engine = Some(engine);
         findings

@@ -192,7 +192,7 @@ impl Fact {
     pub fn is_shown(&self, run: &Evidence<'_>) -> bool {
         match self {
             Self::Claim(claim, holds) => {
-                run.spec.scene.claim(claim).is_some_and(|claim| match (claim.check)(run) {
+                run.spec.scene.claim(claim).is_some_and(|claim| match claim.verdict(run) {
                     Verdict::Holds => *holds,
                     Verdict::Broken(_) => !holds,
                     Verdict::Undecided => false,

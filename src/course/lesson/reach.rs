@@ -135,7 +135,7 @@ fn to_verdict(mut engine: Engine, run: &RunSpec, claim: &str, holds: bool) -> Op
     // Checkpoint rarely, because cloning a long run costs as much as several strides.
     const STRIDES_PER_CHECKPOINT: usize = 16;
     let claim = run.scene.claim(claim)?;
-    let decided = |engine: &Engine, is_over: bool| match (claim.check)(&Evidence::new(engine, run, is_over)) {
+    let decided = |engine: &Engine, is_over: bool| match claim.verdict(&Evidence::new(engine, run, is_over)) {
         Verdict::Holds if holds => Some(None),
         Verdict::Broken(event) if !holds => Some(event),
         Verdict::Holds | Verdict::Broken(_) | Verdict::Undecided => None,

@@ -2,12 +2,12 @@
 //!
 //! Must not depend on the code that uses the results.
 
-use std::cell::OnceCell;
+use std::cell::{Cell, OnceCell};
 use std::sync::Arc;
 
 use lightcone_analysis::{Causality, Relation};
 use lightcone_engine::base::{EventId, NodeId, Ratio};
-use lightcone_engine::sim::{Engine, EventKind, Program, Trace};
+use lightcone_engine::sim::{Engine, EventKind, NodeStatus, Program, Trace, WrongProgram};
 use serde::{Serialize, Serializer};
 
 use super::{DialOf, Dials, RunSpec};
@@ -108,6 +108,13 @@ pub struct Claim {
     pub check: fn(&Evidence<'_>) -> Verdict,
 }
 
+impl Claim {
+    /// Checks the claim against `run`. The claim is undecided if the check cannot read one of the run's programs.
+    pub fn verdict(&self, run: &Evidence<'_>) -> Verdict {
+        run.checked(self.check).unwrap_or(Verdict::Undecided)
+    }
+}
+
 /// The input to a claim's check: the trace, node states and cached analyses.
 pub struct Evidence<'a> {
     /// The engine that is executing the run.
@@ -118,13 +125,15 @@ pub struct Evidence<'a> {
     pub is_over: bool,
     memories: Box<[OnceCell<Option<serde_json::Value>>]>,
     causality: OnceCell<Causality>,
+    /// The first failure of [`Self::state`] in the current check.
+    wrong_program: Cell<Option<WrongProgram>>,
 }
 
 impl<'a> Evidence<'a> {
     /// Creates the input for checking claims against the engine's current state.
     pub fn new(engine: &'a Engine, spec: &'a RunSpec, is_over: bool) -> Self {
         let memories = vec![OnceCell::new(); engine.trace().nodes()].into();
-        Self { engine, spec, is_over, memories, causality: OnceCell::new() }
+        Self { engine, spec, is_over, memories, causality: OnceCell::new(), wrong_program: Cell::new(None) }
     }
 
     /// Returns the value of one of the scene's dials in this run.
@@ -184,9 +193,27 @@ impl<'a> Evidence<'a> {
         measure(engine.trace())
     }
 
-    /// Returns the program running on `node`, or `None` if the node is down or its program is not a `P`.
+    /// Returns the program running on `node`, or `None` if the node is down. If the program is not a `P`, this also
+    /// returns `None`, and the check fails in [`Self::checked`].
     pub fn state<P: Program + 'static>(&self, node: NodeId) -> Option<&'a P> {
-        self.engine.program(node)
+        let program = self.engine.program(node);
+        if program.is_none() && self.engine.status(node) != NodeStatus::Down {
+            self.wrong_program.set(self.wrong_program.get().or(Some(WrongProgram(node))));
+        }
+        program
+    }
+
+    /// Applies `check` to the run.
+    ///
+    /// # Errors
+    /// Fails if the check asked for the [state](Self::state) of a node that runs another type of program.
+    #[doc(hidden)]
+    pub fn checked<T>(&self, check: fn(&Evidence<'_>) -> T) -> Result<T, WrongProgram> {
+        let outer = self.wrong_program.take();
+        let result = check(self);
+        let wrong = self.wrong_program.get();
+        self.wrong_program.set(outer.or(wrong));
+        wrong.map_or(Ok(result), Err)
     }
 
     /// Returns the state of `node` as JSON, or `None` if the node is down. The state is serialised on first

@@ -3,7 +3,7 @@
 
 use lightcone_engine::sim::Trace;
 
-pub use super::extras::every_order::{EveryOrder, Notes};
+pub use super::extras::every_order::{EveryOrder, IsBroken, Notes};
 use super::{Claim, Scene, entry, find};
 
 /// Returns the scene's exhaustive search definition, if it has one.

@@ -201,7 +201,7 @@ impl RunSpec {
     /// Checks each of the scene's claims against the run in `engine`.
     pub fn findings(&self, engine: &Engine, is_over: bool) -> Vec<Finding> {
         let evidence = Evidence::new(engine, self, is_over);
-        let find = |claim: &'static super::Claim| Finding { claim, verdict: (claim.check)(&evidence) };
+        let find = |claim: &'static super::Claim| Finding { claim, verdict: claim.verdict(&evidence) };
         self.scene.claims.iter().map(find).collect()
     }
 }

@@ -10,7 +10,7 @@ use super::context::{Command, Outbox, TimerId};
 use super::engine::Setup;
 use super::network::{BarrierScope, Network};
 use super::node::{Node, NodeStatus, TurnInput};
-use super::program::{Incoming, Order, Program};
+use super::program::{Incoming, Order, Program, WrongProgram};
 use super::script::ScriptStep;
 use super::tape::Act;
 use crate::base::{Chance, Duration, NodeId, Sort, TrueTime};
@@ -157,9 +157,13 @@ impl IsolatedNode {
         self.node.status == NodeStatus::Up
     }
 
-    /// Returns the node's program, or `None` if the node is down or the program is not a `P`.
-    pub fn program<P: Program + 'static>(&self) -> Option<&P> {
-        self.node.program.as_ref()?.as_any().downcast_ref()
+    /// Returns the node's program, or `None` if the node is down.
+    ///
+    /// # Errors
+    /// Fails if the program is not a `P`. An invariant that ignored such a node would always hold.
+    pub fn program<P: Program + 'static>(&self) -> Result<Option<&P>, WrongProgram> {
+        let Some(program) = &self.node.program else { return Ok(None) };
+        program.as_any().downcast_ref().map(Some).ok_or(WrongProgram(self.id))
     }
 
     /// Serialises the node's state, including its program, disk and timer IDs, so that states can be

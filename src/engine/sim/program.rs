@@ -234,6 +234,10 @@ impl Clone for Box<dyn Program> {
     }
 }
 
+/// The error of a check that cannot read a node's state, because the node runs another type of program.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WrongProgram(pub NodeId);
+
 /// A factory that creates a node's program at the start and at every restart.
 pub type Spawn = Arc<dyn Fn(NodeId) -> Box<dyn Program> + Send + Sync>;
 

@@ -81,6 +81,20 @@ fn searching_an_unsupported_scene_fails_with_a_list_of_supported_scenes() {
 }
 
 #[test]
+fn search_refuses_a_setting_whose_programs_it_cannot_check() {
+    for (scene, culprit, other) in [
+        ("answer-first", "protocol.recovery=on", "answer-first.reads=as-it-comes"),
+        ("ghost", "protocol.recovery=on", "ghost.remedy=none"),
+        ("ghost", "ghost.refused=resends", "ghost.remedy=tokens-at-reads-and-writes"),
+        ("antarctica", "antarctica.leader=silence", "antarctica.votes=disk"),
+        ("in-doubt", "in-doubt.matter=lock", "in-doubt.doubt=wait"),
+    ] {
+        let (name, _) = culprit.split_once('=').expect("a setting");
+        assert_rejected(&["search", scene, "--dial", culprit, "--dial", other], &["cannot check", name]);
+    }
+}
+
+#[test]
 fn exhaustive_search_finds_a_bug_only_when_the_move_budget_is_large_enough() {
     let lock = ["--program", "examples/lock.txt", "--orders", "--moves"];
     // Two lock requests and grants, with an expiry between them: three timers and four messages.

@@ -46,7 +46,7 @@ impl Cluster {
     }
 
     pub fn server(&self, node: usize) -> &Server {
-        self.nodes[node].program().expect("a server")
+        self.nodes[node].program().expect("a server").expect("a running node")
     }
 
     pub fn logs(&self) -> Vec<String> {

@@ -30,7 +30,7 @@ fn orders(rule: Rule, commands: &[(NodeId, u64)]) -> Orders {
 
 fn read(orders: &Orders, moment: &Moment, node: NodeId) -> Vec<u32> {
     let alone = orders.node(moment, node);
-    alone.program::<Herald>().expect("it is up").read().to_vec()
+    alone.program::<Herald>().expect("a herald").expect("it is up").read().to_vec()
 }
 
 /// Returns the length of the shortest interleaving that reaches a state satisfying `is_it`, or `None` if no
@@ -115,8 +115,13 @@ fn causal_delivery_is_safe_and_live_in_all_interleavings_of_three_messages() {
                 let waits = |moment: &Moment| {
                     let mut choices = Vec::new();
                     lightcone_course::explore::search::System::choices(&&orders, moment, &mut choices);
-                    let held =
-                        |node| orders.node(moment, node).program::<Herald>().is_some_and(|it| it.held() > 0);
+                    let held = |node| {
+                        orders
+                            .node(moment, node)
+                            .program::<Herald>()
+                            .expect("a herald")
+                            .is_some_and(|it| it.held() > 0)
+                    };
                     choices.is_empty() && [A, B, C].into_iter().any(held)
                 };
                 assert_eq!(Search::new(&orders, waits, 1_000_000).run(), Outcome::Complete, "{told:?}");

@@ -71,7 +71,11 @@ fn search_visits_the_same_number_of_states_as_the_full_simulator() {
 fn counterexample_found_by_the_search_can_be_replayed_in_the_simulator() {
     let one = [("thruster.commands", 1), ("thruster.lost", 1)];
     let burns_twice = |orders: &Orders, moment: &Moment| {
-        orders.node(moment, NodeId(1)).program::<Thruster>().is_some_and(|satellite| satellite.burns() > 1)
+        orders
+            .node(moment, NodeId(1))
+            .program::<Thruster>()
+            .expect("a thruster")
+            .is_some_and(|satellite| satellite.burns() > 1)
     };
     let mut spec = spec("thruster", &one);
     for powers in [Powers::default(), Powers { losses: 1, crashes: 0 }] {
@@ -150,7 +154,8 @@ fn check_obsolete_messages(orders: &Orders, scene: &str) -> usize {
 /// Returns whether one participant has committed while another has aborted.
 fn participants_disagree(orders: &Orders, moment: &Moment) -> bool {
     let participant = |node| orders.node(moment, NodeId(node));
-    let decided = [1, 2, 3].map(|node| participant(node).program().and_then(Participant::decided));
+    let decided = [1, 2, 3]
+        .map(|node| participant(node).program().expect("a participant").and_then(Participant::decided));
     decided.contains(&Some(true)) && decided.contains(&Some(false))
 }
 
@@ -175,10 +180,13 @@ impl System for Settling<'_> {
     fn choices(&self, state: &Moment, choices: &mut Vec<Step>) {
         self.orders.choices(state, choices);
         let node = |id| self.orders.node(state, NodeId(id));
-        let tried = |id| node(id).program().map_or(0, Participant::tried);
+        let tried = |id| node(id).program().expect("a participant").map_or(0, Participant::tried);
         let has_voted = |id| {
             node(id).timers().len() > 0
-                || node(id).program().is_some_and(|it: &Participant| it.decided().is_some())
+                || node(id)
+                    .program()
+                    .expect("a participant")
+                    .is_some_and(|it: &Participant| it.decided().is_some())
         };
         if ![1, 2, 3].into_iter().all(has_voted) {
             return choices.truncate(1);

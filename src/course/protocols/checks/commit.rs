@@ -42,7 +42,7 @@ pub(super) fn validity(run: &Evidence<'_>) -> PropertyState {
 }
 
 pub(super) fn termination(run: &Evidence<'_>) -> PropertyState {
-    if running(run).all(|node| run.state::<Participant>(node).is_none()) {
+    if running(run).all(|node| node == COORDINATOR) {
         return PropertyState::Unknown(translated!("property.commit.no-participant").to_owned());
     }
     waiting(run, undecided(run))
@@ -50,8 +50,9 @@ pub(super) fn termination(run: &Evidence<'_>) -> PropertyState {
 
 /// Returns the running participants that have not decided.
 fn undecided(run: &Evidence<'_>) -> Vec<NodeId> {
-    let is_undecided =
-        |node: &NodeId| run.state::<Participant>(*node).is_some_and(|it| it.decided().is_none());
+    let is_undecided = |node: &NodeId| {
+        *node != COORDINATOR && run.state::<Participant>(*node).is_some_and(|it| it.decided().is_none())
+    };
     running(run).filter(is_undecided).collect()
 }
 

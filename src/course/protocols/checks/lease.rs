@@ -1,7 +1,7 @@
 //! The properties of clients that share a lease.
 
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
-use lightcone_engine::sim::{EventKind, NodeStatus, Note};
+use lightcone_engine::sim::{EventKind, NodeStatus, Note, Role};
 use lightcone_programs::lease::counter::{Client, WROTE};
 use lightcone_programs::lease::{HOLDS, LENT_TO, RECORD};
 use lightcone_words::{say, translated};
@@ -23,7 +23,7 @@ pub(super) fn one_holder(run: &Evidence<'_>) -> PropertyState {
 pub(super) fn progress(run: &Evidence<'_>) -> PropertyState {
     let trace = run.trace();
     let since = trace.spans().map(|span| span.to.unwrap_or(span.from)).max().unwrap_or(TrueTime::ZERO);
-    let is_client = |node: &NodeId| run.state::<Client>(*node).is_some();
+    let is_client = |node: &NodeId| !is_service(run, *node) && run.state::<Client>(*node).is_some();
     let mut clients = Vec::from_iter(running(run).filter(is_client));
     if clients.is_empty() {
         return PropertyState::Unknown(translated!("property.lease.none").to_owned());
@@ -47,7 +47,11 @@ pub(super) fn progress(run: &Evidence<'_>) -> PropertyState {
 
 /// Returns whether `client` can exchange messages with a running lock service and a running storage node.
 fn reaches_services(run: &Evidence<'_>, client: NodeId) -> bool {
-    reachable(run, client).into_iter().filter(|node| run.state::<Client>(*node).is_none()).count() >= 2
+    reachable(run, client).into_iter().filter(|node| is_service(run, *node)).count() >= 2
+}
+
+fn is_service(run: &Evidence<'_>, node: NodeId) -> bool {
+    run.engine.setup().nodes[node.index()].role == Role::Server
 }
 
 /// Returns the end of the second update, which is the first that has to wait for the lease.

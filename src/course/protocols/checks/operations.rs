@@ -13,7 +13,8 @@ use crate::scenes::Evidence;
 /// Describes a lone write that waits for the read quorum, which a small write quorum does not avoid.
 fn blocked_write(run: &Evidence<'_>, waiting: &[NodeId]) -> Option<String> {
     let &[node] = waiting else { return None };
-    let n = run.state::<QuorumClient>(node)?.awaited_query()?;
+    // Only some clients ask a quorum themselves.
+    let n = run.engine.program::<QuorumClient>(node)?.awaited_query()?;
     Some(say!("property.write-queries", node = run.trace().shown_name(node), n))
 }
 
@@ -65,7 +66,7 @@ fn quorums_in_reach(run: &Evidence<'_>) -> PropertyState {
     let mut short = None;
     let mut is_served = false;
     for node in running(run) {
-        let Some(client) = run.state::<QuorumClient>(node) else { continue };
+        let Some(client) = run.engine.program::<QuorumClient>(node) else { continue };
         let replicas = reachable(run, node).iter().filter(is_replica).count();
         let [read, write] = client.quorums();
         if replicas < read.min(write) {

@@ -51,7 +51,8 @@ fn replication(run: &Evidence<'_>) -> PropertyState {
             vec![id],
         );
     }
-    let reached = Vec::from_iter(reachable(run, id).into_iter().filter_map(with_state));
+    let servers = reachable(run, id).into_iter().filter(|node| node.index() < size);
+    let reached = Vec::from_iter(servers.filter_map(with_state));
     if reached.len() <= size / 2 {
         return PropertyState::Pending(
             say!("property.raft.minority", node = run.trace().shown_name(id)),

@@ -133,13 +133,15 @@ static ORDERS: EveryOrder = EveryOrder {
     scene: "answer-first",
     claim: "causes-first",
     sets: &[("answer-first.trouble", "none")],
+    needs: &[],
     losses: 0,
     crashes: 0,
-    loses_patience: |_| false,
+    loses_patience: |_| Ok(false),
     within: say!("orders.answer-first"),
     notes: None,
     is_broken: |nodes, _| {
-        nodes[S17.index()].program().map(Herald::read).is_some_and(|read| read[G2.index()] > read[G1.index()])
+        let read = nodes[S17.index()].program()?.map(Herald::read);
+        Ok(read.is_some_and(|read| read[G2.index()] > read[G1.index()]))
     },
 };
 

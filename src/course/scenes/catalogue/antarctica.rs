@@ -30,7 +30,7 @@ use std::sync::Arc;
 
 use lightcone_engine::base::{Duration, EventId, NodeId, Ratio, Seed, TrueTime};
 use lightcone_engine::sim::{
-    self, Act, Dial, EventKind, IsolatedNode, Limits, NodeSpec, Role, Script, Topology, Trace, Unit,
+    self, Act, Dial, EventKind, Limits, NodeSpec, Role, Script, Topology, Trace, Unit,
 };
 use lightcone_programs::round::majority;
 use lightcone_programs::store::{LEAD, LEADS, Leads, Member, Pace, Reads, Rules, UNDONE};
@@ -258,24 +258,22 @@ static BOARD: Board = Board {
 static ORDERS: EveryOrder = EveryOrder {
     scene: "antarctica",
     claim: "one-leads",
-    sets: &[
-        ("antarctica.leader", "votes"),
-        ("antarctica.satellites", "3"),
-        ("antarctica.lost", "s1"),
-        ("antarctica.spread", "0"),
-    ],
+    sets: &[("antarctica.satellites", "3"), ("antarctica.lost", "s1"), ("antarctica.spread", "0")],
+    needs: &[("antarctica.leader", "votes")],
     losses: 0,
     crashes: 1,
     // Bound the search: no node starts a third term, and a leader does not repeat its heartbeat.
     loses_patience: |node| {
-        node.program::<Member>().is_some_and(|member| member.leads().is_none() && member.term() < 2)
+        Ok(node.program::<Member>()?.is_some_and(|member| member.leads().is_none() && member.term() < 2))
     },
     within: say!("orders.antarctica"),
     notes: None,
     is_broken: |nodes, _| {
-        let leads = |node: &Arc<IsolatedNode>| node.program().and_then(Member::leads);
-        let led: Vec<u32> = nodes.iter().filter_map(leads).collect();
-        led.iter().enumerate().any(|(nth, term)| led[..nth].contains(term))
+        let mut led = Vec::new();
+        for node in nodes {
+            led.extend(node.program()?.and_then(Member::leads));
+        }
+        Ok(led.iter().enumerate().any(|(nth, term)| led[..nth].contains(term)))
     },
 };
 

@@ -178,7 +178,7 @@ fn warned(run: &Evidence<'_>) -> Verdict {
     let Some(meeting) = trace.events().find(|&event| trace.label_word(event) == MEETS) else {
         return Verdict::by_the_end(run.is_over, false);
     };
-    let has_dodged = run.engine.program::<Lookout>(DRACO).is_some_and(|draco| draco.has_dodged);
+    let has_dodged = run.state::<Lookout>(DRACO).is_some_and(|draco| draco.has_dodged);
     Verdict::unless((!has_dodged || trace.at(meeting) > IMPACT + NEGLIGIBLE).then_some(meeting))
 }
 

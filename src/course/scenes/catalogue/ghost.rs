@@ -357,13 +357,14 @@ static BOARD: Board = Board {
 static ORDERS: EveryOrder = EveryOrder {
     scene: "ghost",
     claim: "none-lost",
-    sets: &[("ghost.trouble", "none"), ("ghost.clock", "none"), ("ghost.refused", "gives-up")],
+    sets: &[("ghost.trouble", "none"), ("ghost.clock", "none")],
+    needs: &[("ghost.refused", "gives-up")],
     losses: 0,
     crashes: 0,
-    loses_patience: |_| true,
+    loses_patience: |_| Ok(true),
     within: say!("orders.ghost"),
     notes: None,
-    is_broken: |nodes, _| nodes[A.index()].program().is_some_and(Record::has_lost),
+    is_broken: |nodes, _| Ok(nodes[A.index()].program()?.is_some_and(Record::has_lost)),
 };
 
 static CLAIMS: [Claim; 4] = [

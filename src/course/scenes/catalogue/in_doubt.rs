@@ -260,15 +260,19 @@ fn calls() -> Script {
 static ORDERS: EveryOrder = EveryOrder {
     scene: "in-doubt",
     claim: "together",
-    sets: &[("in-doubt.returns", "never"), ("in-doubt.matter", "of-c")],
+    sets: &[("in-doubt.returns", "never")],
+    needs: &[("in-doubt.matter", "of-c")],
     losses: 0,
     crashes: 0,
-    loses_patience: |_| true,
+    loses_patience: |_| Ok(true),
     within: say!("orders.in-doubt"),
     notes: None,
     is_broken: |nodes, _| {
-        let decided = PARTICIPANTS.map(|node| nodes[node.index()].program().and_then(Participant::decided));
-        decided.contains(&Some(true)) && decided.contains(&Some(false))
+        let mut decided = Vec::new();
+        for node in PARTICIPANTS {
+            decided.extend(nodes[node.index()].program()?.and_then(Participant::decided));
+        }
+        Ok(decided.contains(&true) && decided.contains(&false))
     },
 };
 

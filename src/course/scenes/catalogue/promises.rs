@@ -414,23 +414,26 @@ static ORDERS: EveryOrder = EveryOrder {
     scene: "promises",
     claim: "linearizable",
     sets: &[("promises.work", "one-write")],
+    needs: &[],
     losses: 0,
     crashes: 0,
-    loses_patience: |_| false,
+    loses_patience: |_| Ok(false),
     within: say!("orders.promises"),
     // Record the 1-based number of the first read to start after the write completed, or 0 until it has.
-    notes: Some(|noted, nodes| match [A, B].map(|client| nodes[client.index()].program::<Customer>()) {
-        [Some(writer), Some(reader)] if noted == 0 && !writer.answers().is_empty() => {
-            1 + reader.answers().len() as u32 + u32::from(reader.is_waiting())
+    notes: Some(|noted, nodes| {
+        match [nodes[A.index()].program::<Customer>()?, nodes[B.index()].program()?] {
+            [Some(writer), Some(reader)] if noted == 0 && !writer.answers().is_empty() => {
+                Ok(1 + reader.answers().len() as u32 + u32::from(reader.is_waiting()))
+            }
+            _ => Ok(noted),
         }
-        _ => noted,
     }),
     // With a single write, linearizability means that a read returns the new value if it starts after the
     // write completed or after a read that returned it.
     is_broken: |nodes, noted| {
-        let read = nodes[B.index()].program::<Customer>().map_or(&[][..], Customer::answers);
+        let read = nodes[B.index()].program::<Customer>()?.map_or(&[][..], Customer::answers);
         let is_late = |(nth, value): (u32, &u32)| *value == 0 && noted > 0 && nth >= noted;
-        read == [1, 0] || (1..).zip(read).any(is_late)
+        Ok(read == [1, 0] || (1..).zip(read).any(is_late))
     },
 };
 

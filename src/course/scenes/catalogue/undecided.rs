@@ -209,15 +209,19 @@ static ORDERS: EveryOrder = EveryOrder {
     scene: "undecided",
     claim: "agree",
     sets: &[("undecided.network", "as-it-comes")],
+    needs: &[],
     losses: 0,
     crashes: 0,
     // A node needs its timer to leave each phase, so this limits the search to two rounds.
-    loses_patience: |node| node.program::<Vote>().is_some_and(|vote| vote.round() <= 2),
+    loses_patience: |node| Ok(node.program::<Vote>()?.is_some_and(|vote| vote.round() <= 2)),
     within: say!("orders.undecided"),
     notes: None,
     is_broken: |nodes, _| {
-        let decided = |value| nodes.iter().any(|node| node.program().and_then(Vote::decided) == Some(value));
-        decided(0) && decided(1)
+        let mut decided = Vec::new();
+        for node in nodes {
+            decided.extend(node.program()?.and_then(Vote::decided));
+        }
+        Ok(decided.contains(&0) && decided.contains(&1))
     },
 };
 

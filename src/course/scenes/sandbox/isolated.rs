@@ -25,14 +25,19 @@ pub(crate) enum Check {
     Marker,
 }
 
+/// Returns the program on `node`, or `None` if the node is down.
+fn guest(node: &IsolatedNode) -> Option<&SandboxNode> {
+    node.program().expect("the solver refuses a run with any other program")
+}
+
 /// Returns the source line at which the node's last handler had an arithmetic overflow, if it did.
 pub(crate) fn overflow(node: &IsolatedNode) -> Option<u32> {
-    node.program::<SandboxNode>()?.last.as_ref()?.overflow()
+    guest(node)?.last.as_ref()?.overflow()
 }
 
 /// Returns whether `check` fails on `nodes`, all of which must be running.
 pub(crate) fn fails(nodes: &[Arc<IsolatedNode>], check: Check) -> bool {
-    let guests: Vec<&SandboxNode> = nodes.iter().filter_map(|node| node.program()).collect();
+    let guests: Vec<&SandboxNode> = nodes.iter().filter_map(|node| guest(node)).collect();
     let Some(source) = guests.first().map(|guest| &guest.source) else { return false };
     if guests.iter().any(|guest| guest.last.as_ref().is_some_and(|call| call.failure.is_some())) {
         return true;

@@ -32,17 +32,22 @@ const SHALLOW: Bounds = Bounds { may_time_out: |node| may_time_out(node, 2), ord
 const DEEP: Bounds = Bounds {
     may_time_out: |node| may_time_out(node, 4),
     order: labels::WRITE,
-    takes_order: |node| node.program::<Server>().is_some_and(|server| server.role() == Role::Leader),
+    takes_order: |node| server(node).is_some_and(|server| server.role() == Role::Leader),
     orders: 2,
     restarts: 0,
     delays: 0,
     is_symmetric: true,
 };
 
+/// Returns the server on `node`, or `None` if the node is down.
+fn server(node: &IsolatedNode) -> Option<&Server> {
+    node.program().expect("`run` keeps no setting that adds another program")
+}
+
 /// Returns whether a server's timer may fire. A leader may always send a heartbeat; other servers may start
 /// elections up to term `max_term`.
 fn may_time_out(node: &IsolatedNode, max_term: u32) -> bool {
-    node.program::<Server>().is_some_and(|server| server.role() == Role::Leader || server.term() < max_term)
+    server(node).is_some_and(|server| server.role() == Role::Leader || server.term() < max_term)
 }
 
 /// Derives a three-server run for the search from the learner's run, `learners`. Only three settings are
@@ -63,7 +68,7 @@ fn run(learners: &RunSpec) -> Result<RunSpec, BadSetting> {
 /// Checks the four Raft safety properties that depend only on the servers' current states, and returns the ID
 /// of a violated one. Leader Append-Only is omitted because it needs the history.
 fn invariants(nodes: &[&IsolatedNode]) -> Option<&'static str> {
-    let servers = || nodes.iter().filter_map(|node| node.program::<Server>()).enumerate();
+    let servers = || nodes.iter().filter_map(|node| server(node)).enumerate();
     let mut pairs = servers()
         .flat_map(|one| servers().filter(move |other| other.0 != one.0).map(move |other| (one.1, other.1)));
     pairs.find_map(|(one, other)| {
