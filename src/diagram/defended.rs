@@ -52,6 +52,12 @@ impl Rejection {
     }
 }
 
+/// Returns whether `message` will never be delivered, because its connection has closed.
+pub fn is_cut_off(trace: &Trace, message: MessageId) -> bool {
+    trace.first_arrival(message).is_none()
+        && trace.fate(message).iter().any(|entry| [fates::CLOSED, fates::TIMED_OUT].contains(&entry.effect))
+}
+
 /// Returns how often `message` has been resent.
 pub fn resends(trace: &Trace, message: MessageId) -> usize {
     trace.fate(message).iter().filter(|entry| entry.effect == fates::RESENT).count()
@@ -106,7 +112,9 @@ pub(crate) fn acknowledged_copy(trace: &Trace, message: MessageId) -> Option<u16
 /// Returns whether `message`, which waits at its receiver, does so because an earlier one is missing.
 pub(crate) fn waits_its_turn(trace: &Trace, message: MessageId) -> bool {
     let ends = |it| (trace.sender(it), trace.receiver(it));
-    let is_missing = |it| trace.first_arrival(it).is_none() && acknowledged_copy(trace, it).is_none();
+    let is_missing = |it| {
+        trace.first_arrival(it).is_none() && acknowledged_copy(trace, it).is_none() && !is_cut_off(trace, it)
+    };
     let mut earlier = (0..message.0).rev().take(MAX_LOOKED_AT).map(MessageId);
     let mut pauses = trace.spans().filter(|span| span.kind == SpanKind::Pause && span.to.is_none());
     acknowledged_copy(trace, message).is_some()

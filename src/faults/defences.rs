@@ -59,7 +59,7 @@ const RELIABLE: [Defence; 2] = [
     Defence {
         id: "tcp",
         title: say!("defence.tcp"),
-        action: &[fates::RESENT, fates::DUPLICATE_DISCARDED, fates::WAITS_ITS_TURN],
+        action: &[fates::RESENT, fates::DUPLICATE_DISCARDED, fates::WAITS_ITS_TURN, fates::TIMED_OUT],
         cost: &[fates::RESENT, fates::ACKNOWLEDGEMENT, fates::WAITS_ITS_TURN],
     },
 ];
@@ -82,7 +82,7 @@ const SECURE: [Defence; 3] = [
     Defence {
         id: "tcp",
         title: say!("defence.secure-tcp"),
-        action: &[fates::BAD_TAG, fates::REPLAY_REJECTED, fates::RESENT],
+        action: &[fates::BAD_TAG, fates::REPLAY_REJECTED, fates::RESENT, fates::TIMED_OUT],
         cost: &[fates::TAG, fates::RESENT, fates::ACKNOWLEDGEMENT, fates::WAITS_ITS_TURN],
     },
 ];
@@ -90,7 +90,7 @@ const SECURE: [Defence; 3] = [
 const TOPOLOGY: [Defence; 1] = [Defence {
     id: "discovery",
     title: say!("defence.discovery"),
-    action: &[fates::NEW_ADDRESS],
+    action: &[fates::NEW_ADDRESS, fates::TIMED_OUT],
     cost: &[fates::LOOKUP_STARTED, fates::LOOKUP, fates::RESENT, fates::ACKNOWLEDGEMENT],
 }];
 

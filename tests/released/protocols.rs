@@ -39,11 +39,34 @@ fn assert_shows(model: &mut Model, id: &str, hash: &str) {
     assert_eq!(model.trace().hash().to_string(), hash, "{id}");
 }
 
+/// The trace hash of the only recorded link whose run has changed, because TCP now doubles its timeout.
+const CHANGED_BY_TCP: &str = "f261b70f095f996d42168bf2e2e9234a6080b6dcdf92dffc390909a0923c5486";
+
+#[test]
+fn link_whose_run_over_tcp_has_changed_keeps_its_settings_and_warns() {
+    let line = lines("a2413604/protocol-links.txt").into_iter().find(|it| it.contains(CHANGED_BY_TCP));
+    let line = line.expect("the link");
+    let [id, _, link] = split(&line);
+    let mut model = open(link);
+    settle(&mut model);
+    assert_eq!(protocol::current(&model).map(|open| open.heading.id), Some(id));
+    assert_matches!(&model.notices[..], [it] if it.text.contains("differs from the run that was shared"));
+    let run = model.spec();
+    let released = json!({
+        "assume": { "reliable": false },
+        "dials": { "reliable.defence": 2, "reliable.loss": 200_000, "reliable.timeout": 500_000_000 },
+    });
+    assert_contains(&json!(run.settings()), &released, id);
+    assert_eq!((run.seed.0, run.tape.actions().len()), (33, 0));
+}
+
 #[test]
 fn shared_links_open_as_their_protocol_or_drawing_with_the_same_trace() {
     for line in lines_since("684979f7", "protocol-links.txt") {
         let [id, hash, link] = split(&line);
-        assert_shows(&mut open(link), id, hash);
+        if hash != CHANGED_BY_TCP {
+            assert_shows(&mut open(link), id, hash);
+        }
     }
 }
 

@@ -11,7 +11,7 @@ use lightcone_engine::sim::Dial;
 
 use crate::seeds::{is_extended, seed_count};
 
-/// The dial values that keep a sweep within the bounds that a search states, by scene.
+/// The dial values that keep a sweep within the bounds that a search states.
 const BOUNDS: [(&str, &str); 2] = [("promises.work", "one-write"), ("in-doubt.returns", "never")];
 
 /// Returns a copy of each of `runs` for every choice of `dial`.
@@ -67,7 +67,6 @@ fn no_search_proves_a_claim_that_a_sweep_violates() {
                 false_proofs.push(format!("{}: {:?}", scene.id, run.settings().dials));
             }
         }
-        println!("{}: {} searches", scene.id, is_proven.len());
     }
     assert_eq!(false_proofs, [""; 0]);
 }

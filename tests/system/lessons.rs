@@ -178,7 +178,7 @@ fn of_the_course_label_catalogue_matches_the_labels_in_use() {
     // The Lab's defences have these effects, and so does the attack that a tag stops.
     let defences = defences::ALL.iter().flat_map(|menu| menu.defences);
     let effects = defences.flat_map(|defence| defence.action.iter().chain(defence.cost)).copied();
-    let others = [fates::ACKNOWLEDGEMENT_LOST, fates::TOO_LATE, fates::TAMPERED];
+    let others = [fates::ACKNOWLEDGEMENT_LOST, fates::TOO_LATE, fates::CLOSED, fates::TAMPERED];
     rows.extend(effects.chain(others).map(str::to_owned));
     let catalogue = include_str!("../../src/engine/labels.txt");
     let name = |word: &str| format!("\n{}: ", word.replace(':', ";"));

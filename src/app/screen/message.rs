@@ -14,10 +14,12 @@ use super::words::{message_name, reading};
 use crate::{Model, titles};
 
 /// The fates that a defence causes, apart from rejections. The trace records them under the fault that it counters.
-const DEFENCE_FATES: [&str; 12] = [
+const DEFENCE_FATES: [&str; 14] = [
     fates::RESENT,
     fates::ACKNOWLEDGEMENT,
     fates::WAITS_ITS_TURN,
+    fates::TIMED_OUT,
+    fates::CLOSED,
     fates::TAG,
     fates::OVERTOOK,
     fates::LOOKUP_STARTED,
@@ -244,7 +246,9 @@ fn describe_action(trace: &Trace, entry: &FateEntry) -> String {
         String::new()
     };
     let lost = match entry.outcome {
-        Outcome::Lost if Rejection::of(entry).is_some() => say!("message.not-delivered"),
+        Outcome::Lost if Rejection::of(entry).is_some() || entry.effect == fates::CLOSED => {
+            say!("message.not-delivered")
+        }
         Outcome::Lost if defended::resends(trace, entry.message) > 0 => say!("message.copy-lost-here"),
         Outcome::Lost => say!("message.lost-here"),
         Outcome::Onward | Outcome::Copied | Outcome::Joined => "",

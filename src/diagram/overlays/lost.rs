@@ -19,7 +19,7 @@
 //! 1975, "Some constraints and tradeoffs in the design of network communications" (two generals).
 
 use lightcone_engine::base::{EventId, Sort};
-use lightcone_engine::sim::{FateEntry, SpanKind};
+use lightcone_engine::sim::{FateEntry, SpanKind, safeguard_fates};
 use lightcone_words::{english, say, translate};
 
 use super::Overlay;
@@ -92,9 +92,10 @@ fn draw_loss(sheet: &mut PictureBuilder<'_>, entry: &FateEntry, sent: EventId, f
     let (message, copy, kind) = (entry.message, entry.copy, ArrowKind::Lost);
     sheet.lay_course(Course { message, copy, kind, sent: Some(sent), received: None, from, to });
     if sheet.picture.arrows.len() > before {
-        let text = words::loss(sheet.source.faults, entry);
-        let is_said =
-            matches!(entry.effect, "" | "dropped") || text == entry.effect || Rejection::of(entry).is_some();
+        let mut text = words::loss(sheet.source.faults, entry);
+        let is_said = matches!(entry.effect, "" | "dropped" | safeguard_fates::CLOSED)
+            || text == entry.effect
+            || Rejection::of(entry).is_some();
         let effect = match sheet.source.trace.is_of_log() {
             _ if is_said => String::new(),
             true => format!(" ({})", entry.effect),
@@ -110,7 +111,14 @@ fn draw_loss(sheet: &mut PictureBuilder<'_>, entry: &FateEntry, sent: EventId, f
             0 => String::new(),
             n => format!("; {}", defended::times_resent(n)),
         };
-        let name = sheet.message_name(message, &format!("{text}{effect}{at}{resent}"));
+        let mut description = format!("{text}{effect}{at}{resent}");
+        // The closed connection matters more than the first loss, unless the picture shows a crash as its cause.
+        let is_closed = entry.fault != "crash" && defended::is_cut_off(sheet.source.trace, message);
+        if is_closed && entry.effect != safeguard_fates::CLOSED {
+            text = say!("loss.closed").to_owned();
+            description = format!("{description}; {text}");
+        }
+        let name = sheet.message_name(message, &description);
         sheet.picture.arrows[before].name = name;
         let tone = if sheet.view.colours_faults {
             Tone::of_fault(sheet.source.faults, entry.fault)
@@ -155,6 +163,7 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
         let fate = sheet.source.trace.fate(message);
         let is_rejected = fate.iter().any(|entry| entry.copy == copy && Rejection::of(entry).is_some());
         let is_repeat = said.contains(&reason);
+        let is_rejected = is_rejected || !is_repeat && reason == say!("loss.closed");
         let is_dimmed = sheet.picture.arrows[index].is_hairline();
         if !has_tip || is_dimmed || is_repeat && !is_rejected {
             continue;

@@ -12,7 +12,8 @@ pub struct Safeguards {
     /// How long a sender waits for an acknowledgement before it resends a message, which it does at most five
     /// times. `None` if nothing is acknowledged or resent.
     pub resend_after: Option<Duration>,
-    /// Whether a receiver discards duplicates, and delivers each sender's messages in order, as TCP does.
+    /// Whether a receiver discards duplicates, and delivers each sender's messages in order, as TCP does. A
+    /// sender then also doubles its timeout after each resend, and closes the connection when it gives up.
     pub is_ordered: bool,
     /// Whether messages carry an ideal authentication tag, so that a receiver rejects any bytes that the named
     /// sender did not send.
@@ -36,6 +37,10 @@ pub mod fates {
     pub const DUPLICATE_DISCARDED: &str = "duplicate discarded";
     /// The recipient discarded the message, because it had already delivered a later one.
     pub const TOO_LATE: &str = "too late";
+    /// The last resend went unacknowledged too, so the sender closed the connection.
+    pub const TIMED_OUT: &str = "connection timed out";
+    /// The message's connection has closed, so the message is neither resent nor delivered.
+    pub const CLOSED: &str = "connection closed";
     /// The message waited at its recipient for an earlier one.
     pub const WAITS_ITS_TURN: &str = "waits its turn";
     /// A tag added this many bytes to the message.

@@ -99,10 +99,57 @@ fn tcp_holds_later_messages_back_until_the_resend_arrives() {
     assert_eq!(Vec::from_iter(waits), [3_000, 1_000]);
 }
 
+/// Returns the times in milliseconds, counted from the send, at which the first message had the fate `effect`.
+fn millis_until(trace: &Trace, effect: &str) -> Vec<u64> {
+    let sent = trace.at(trace.sent(MessageId(0)).expect("a send"));
+    let entries = trace.fate(MessageId(0)).into_iter().filter(|it| it.effect == effect);
+    entries.map(|it| it.at.since(sent).0 / 1_000_000).collect()
+}
+
+/// Returns a run whose link is cut for the first 200 ms, which covers every resend of the first message.
+fn cut_for_a_while(fault: &str, defence: &str) -> Setup {
+    let mut setup = defended(fault, defence, &[], &[]);
+    setup.script.act(Duration::ZERO, Act::Cut { from: A, to: B, one_way: false });
+    setup.script.act(Duration::millis(200), Act::Heal { from: A, to: B });
+    setup
+}
+
+#[test]
+fn tcp_doubles_its_timeout_and_then_closes_the_connection() {
+    for fault in ["reliable", "secure"] {
+        let engine = run(cut_for_a_while(fault, "tcp"));
+        let trace = engine.trace();
+        assert_eq!(millis_until(trace, fates::RESENT), [5, 15, 35, 75, 155], "{fault}");
+        assert_eq!(millis_until(trace, fates::TIMED_OUT), [315], "{fault}");
+        assert_eq!((count(trace, fates::TIMED_OUT), received(trace)), (1, Vec::new()), "{fault}");
+        assert!(beats(trace).iter().all(|it| trace.state(*it) == MessageState::Lost), "{fault}");
+    }
+    let engine = run(cut_for_a_while("reliable", "retransmit"));
+    assert_eq!(millis_until(engine.trace(), fates::RESENT), [5, 10, 15, 20, 25]);
+    assert_eq!(count(engine.trace(), fates::CLOSED), 0);
+}
+
+#[test]
+fn restart_replaces_a_closed_connection() {
+    let mut engine = after_sending(cut_for_a_while("reliable", "tcp"), 200);
+    engine.act(&Act::Crash(B)).expect("a crash");
+    engine.act(&Act::Restart(B)).expect("a restart");
+    finish(&mut engine);
+    assert_eq!(received(engine.trace())[..2], [200, 201].map(MessageId));
+}
+
+#[test]
+fn resends_to_a_crashed_node_do_not_close_the_connection_after_its_restart() {
+    let mut setup = defended("reliable", "tcp", &[], &[]);
+    setup.script.act(Duration::ZERO, Act::Crash(B)).act(Duration::millis(200), Act::Restart(B));
+    let engine = run(setup);
+    assert_eq!(received(engine.trace())[..BEATS], beats(engine.trace()));
+}
+
 #[test]
 fn no_resend_passes_a_firewall() {
     let dials = [("administrator.filter", 100 * PERCENT), ("administrator.maintenance", 0)];
-    let engine = run(defended("reliable", "tcp", &dials, &["administrator"]));
+    let engine = run(defended("reliable", "retransmit", &dials, &["administrator"]));
     let trace = engine.trace();
     assert_eq!(received(trace), []);
     for message in beats(trace) {
@@ -120,22 +167,31 @@ fn one_way_cut_stops_acknowledgements() {
 }
 
 #[test]
-fn crashed_sender_resends_nothing_and_holds_up_nothing() {
+fn crashed_sender_resends_nothing_and_nothing_passes_its_lost_message() {
     let mut engine = after_sending(defended("reliable", "tcp", &[("reliable.nth", 1)], &[]), 3);
     engine.act(&Act::Crash(A)).expect("a crash");
     finish(&mut engine);
     assert_eq!(count(engine.trace(), fates::RESENT), 0);
-    assert_eq!(received(engine.trace()), [MessageId(1), MessageId(2)]);
+    assert_eq!(received(engine.trace()), []);
+    assert_eq!(engine.trace().state(MessageId(2)), MessageState::Lost);
 }
 
 #[test]
-fn crashed_receiver_loses_what_it_held_back_and_gets_the_rest_after_its_restart() {
+fn message_in_flight_outlives_its_sender() {
+    let mut engine = after_sending(defended("reliable", "tcp", &[], &[]), 3);
+    engine.act(&Act::Crash(A)).expect("a crash");
+    finish(&mut engine);
+    assert_eq!(received(engine.trace()), [0, 1, 2].map(MessageId));
+}
+
+#[test]
+fn restarted_receiver_gets_only_the_messages_sent_since_its_crash() {
     let mut engine = after_sending(defended("reliable", "tcp", &[("reliable.nth", 1)], &[]), 3);
     engine.act(&Act::Crash(B)).expect("a crash");
     engine.act(&Act::Restart(B)).expect("a restart");
     finish(&mut engine);
     assert_eq!(engine.trace().state(MessageId(1)), MessageState::Lost);
-    assert_eq!(received(engine.trace())[..3], [0, 2, 3].map(MessageId));
+    assert_eq!(received(engine.trace())[..3], [3, 4, 5].map(MessageId));
 }
 
 #[test]

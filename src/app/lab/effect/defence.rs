@@ -138,6 +138,7 @@ impl Work<'_> {
     fn action(&self) -> Option<String> {
         let clause = |effect: &&'static str| match *effect {
             fates::RESENT => counted!(self.messages(effect), "defence.resent-one", "defence.resent"),
+            fates::TIMED_OUT => counted!(self.times(effect), "defence.closed-one", "defence.closed"),
             fates::OVERTOOK => counted!(self.messages(effect), "defence.overtook-one", "defence.overtook"),
             fates::BAD_TAG => counted!(self.times(effect), "defence.bad-tag", "defence.bad-tags"),
             fates::REPLAY_REJECTED => counted!(self.times(effect), "defence.replay", "defence.replays"),
@@ -185,6 +186,7 @@ impl Work<'_> {
             return limit;
         }
         let limit = match (self.fault, self.defence.id) {
+            _ if self.times(fates::TIMED_OUT) > 0 => say!("defence.limit.closed"),
             (ids::RELIABLE, "retransmit") => say!("defence.limit.retransmit"),
             (ids::RELIABLE, _) => say!("defence.limit.tcp"),
             (ids::BANDWIDTH, _) => say!("defence.limit.priority"),

@@ -4,6 +4,7 @@
 use lightcone_diagram::defended::{self, Rejection};
 use lightcone_engine::base::{EventId, MessageId};
 use lightcone_engine::sim::Trace;
+use lightcone_faults::fates;
 use lightcone_words::say;
 
 use crate::lab::dots;
@@ -18,12 +19,15 @@ pub struct Note {
     pub sentence: String,
 }
 
-/// Explains why `message` was rejected or resent. Returns `None` if it was neither, or if the run is seen from a node,
-/// whose program notices neither.
+/// Explains why `message` was rejected, resent or cut off. Returns `None` if it was none of these, or if the run is
+/// seen from a node, whose program does not notice them.
 pub fn of_message(model: &Model, message: MessageId) -> Option<Note> {
     let trace = model.trace();
     if model.view.view_as != ViewAs::Outside || message.index() >= trace.messages() {
         return None;
+    }
+    if defended::is_cut_off(trace, message) {
+        return Some(closed(trace, message));
     }
     let resend = (defended::resends(trace, message) > 0).then(|| resend(trace, message));
     let Some(rejection) = Rejection::drawn(trace, message) else { return resend };
@@ -44,6 +48,14 @@ pub fn of_dot(model: &Model, event: EventId) -> Option<Note> {
     let (trace, first) = (model.trace(), dots::of(model)?.get(event)?.first);
     let is_told = model.view.view_as == ViewAs::Outside && defended::receives_resend(trace, first);
     trace.message(first).filter(|_| is_told).map(|message| resend(trace, message))
+}
+
+fn closed(trace: &Trace, message: MessageId) -> Note {
+    let (from, to) = (trace.shown_name(trace.sender(message)), trace.shown_name(trace.receiver(message)));
+    let has_timed_out = trace.fate(message).iter().any(|entry| entry.effect == fates::TIMED_OUT);
+    let sentence =
+        if has_timed_out { say!("rules.timed-out.says", from) } else { say!("rules.closed.says").to_owned() };
+    Note { title: say!("rules.closed", from, to), sentence }
 }
 
 fn resend(trace: &Trace, message: MessageId) -> Note {

@@ -79,11 +79,14 @@ pub(super) fn lost(model: &Model, message: MessageId) -> String {
     let is_resent = defended::resends(trace, message) > 0;
     // Even if the run ends first, a sender that resends has not given up, so "never" would be false.
     let is_final = !is_resent && !awaits_resend(model, message);
+    let is_cut_off = defended::is_cut_off(trace, message);
     shortened(&|words| {
         let what = trace.sent(message).map(|sent| label(model, sent, words)).filter(|it| !it.is_empty());
         match (what, reason) {
             (Some(what), Some(reason)) => say!("caption.rejects-named", what, to, reason),
             (None, Some(reason)) => say!("caption.rejects", to, reason),
+            (Some(what), None) if is_cut_off => say!("caption.closed-named", what, to),
+            (None, None) if is_cut_off => say!("caption.closed", to),
             // An earlier attempt may have arrived.
             (Some(what), None) if is_final && trace.is_retry(message) => {
                 say!("caption.retry-never-reaches", what, to)

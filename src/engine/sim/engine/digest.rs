@@ -145,6 +145,10 @@ impl Engine {
         for entry in &transport.unacknowledged {
             add(hasher, &numbered(&entry.packet));
             numbers(hasher, &[entry.resends.into(), entry.due.since(now).0 as i64, entry.is_answered.into()]);
+            numbers(hasher, &[entry.connection_end.map_or(-1, i64::from)]);
+        }
+        for ((from, to), stream) in &transport.streams {
+            numbers(hasher, &[from.0.into(), to.0.into(), stream.open_from.into(), stream.next.into()]);
         }
         for arrival in &transport.waiting {
             let sent = self.trace.payload(arrival.delivery.message);

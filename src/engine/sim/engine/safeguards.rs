@@ -5,7 +5,7 @@
 //! entry in that message's history. Must not depend on which fault asks for a safeguard.
 
 use super::super::network::Delivery;
-use super::super::network::transport::{Arrival, MAX_RESENDS, Policy, Transport, Unacknowledged};
+use super::super::network::transport::{Arrival, GIVEN_UP, MAX_RESENDS, Policy, Transport, Unacknowledged};
 use super::super::packet::{FateEntry, FateUnit, Outcome, Packet};
 use super::super::safeguards::fates;
 use super::{Engine, Pending, State};
@@ -25,29 +25,44 @@ impl Engine {
             self.state.transport = Some(Box::new(Transport::new(self.setup.nodes.len())));
         }
         let Some(transport) = &mut self.state.transport else { return };
-        transport.policy = policy;
-        if policy.resend.is_none() {
-            transport.unacknowledged.clear();
-        }
+        transport.set_policy(policy);
         self.state.schedule_all_waiting();
     }
 
     /// Tags a new message and starts its sender's timer. The packet leaves the sender at the time `leaves`.
+    /// Returns `false` if it cannot leave, because its connection has closed.
     #[cold]
-    pub(super) fn protect(&mut self, packet: &Packet, leaves: TrueTime) {
+    pub(super) fn protect(&mut self, packet: &Packet, leaves: TrueTime) -> bool {
         let is_remote = packet.from != packet.to && !self.network.is_internal(packet.from, packet.to);
-        let Some(transport) = self.state.transport.as_mut().filter(|_| is_remote) else { return };
+        let Some(transport) = self.state.transport.as_mut().filter(|_| is_remote) else { return true };
         let policy = transport.policy;
+        if let Some(by) = policy.order {
+            let pair = (packet.from, packet.to);
+            transport.streams.entry(pair).or_default().next = packet.nth + 1;
+            if transport.is_closed(pair, packet.nth) {
+                self.network.travel_times.remove(&packet.message);
+                self.trace.record_fate(packet.fate_at_node(self.state.now, by, fates::CLOSED, Outcome::Lost));
+                return false;
+            }
+        }
         if let Some((_, timeout)) = policy.resend {
             // A message that is meant to arrive twice is still resent only once at a time.
             let times = self.network.travel_times.get(&packet.message);
             let travel_times = times.map(|times| times[..times.len().min(1)].into());
             let (packet, due) = (packet.clone(), leaves + timeout);
             self.state.queue.push(due, Pending::Resend(packet.message));
-            let entry = Unacknowledged { packet, travel_times, resends: 0, due, is_answered: false };
+            let entry = Unacknowledged {
+                packet,
+                travel_times,
+                resends: 0,
+                due,
+                is_answered: false,
+                connection_end: None,
+            };
             transport.unacknowledged.push(entry);
         }
         self.record_tag(packet, policy);
+        true
     }
 
     fn record_tag(&mut self, packet: &Packet, policy: Policy) {
@@ -70,14 +85,33 @@ impl Engine {
         let policy = transport.policy;
         let index = transport.find(message).filter(|index| transport.unacknowledged[*index].due == at);
         let (Some(index), Some((by, timeout))) = (index, policy.resend) else { return false };
+        let entry = &transport.unacknowledged[index];
+        let (pair, is_last) = (entry.pair(), entry.resends == MAX_RESENDS);
+        if let Some(end) = entry.connection_end
+            && !transport.has_received(message)
+        {
+            self.advance(at);
+            self.close_connection(pair, end);
+            return true;
+        }
         let mut entry = transport.unacknowledged.remove(index);
-        let pair = (entry.packet.from, entry.packet.to);
-        let copy = (entry.resends < MAX_RESENDS).then(|| {
+        let has_sender = entry.connection_end.is_none();
+        if policy.order.is_some() && has_sender && is_last && !entry.is_answered {
+            self.advance(at);
+            self.trace.record_fate(entry.packet.fate_at_node(now, by, fates::TIMED_OUT, Outcome::Onward));
+            self.close_connection(pair, GIVEN_UP);
+            self.close_connection((pair.1, pair.0), GIVEN_UP);
+            return true;
+        }
+        let copy = (has_sender && !is_last).then(|| {
             (entry.packet.copy, entry.packet.is_resend) = (self.trace.next_copy(message), true);
             (entry.packet.clone(), entry.travel_times.clone())
         });
         if copy.is_some() && !entry.is_answered {
-            (entry.resends, entry.due) = (entry.resends + 1, now + timeout);
+            entry.resends += 1;
+            // TCP doubles its timeout after each resend (RFC 6298, section 5.5).
+            let doublings = if policy.order.is_some() { entry.resends } else { 0 };
+            entry.due = now + Duration(timeout.0 << doublings);
             self.state.queue.push(entry.due, Pending::Resend(message));
             transport.unacknowledged.push(entry);
         }
@@ -94,6 +128,21 @@ impl Engine {
             network.set_out(packet, &mut around);
         }
         true
+    }
+
+    /// Closes the connection for the messages between `pair` with sequence numbers below `end`.
+    fn close_connection(&mut self, pair: (NodeId, NodeId), end: u32) {
+        let Some(transport) = &mut self.state.transport else { return };
+        let Some(by) = transport.policy.order else { return };
+        let (missing, held_back) = transport.close(pair, end);
+        for Unacknowledged { packet, .. } in missing {
+            // Each copy's own loss is recorded where it happens.
+            self.trace.record_fate(packet.fate_at_node(self.state.now, by, fates::CLOSED, Outcome::Onward));
+        }
+        for arrival in held_back {
+            self.reject(&arrival.delivery, by, fates::CLOSED);
+        }
+        self.state.schedule_waiting(pair);
     }
 
     /// Passes a message that has reached a running node through that node's safeguards. Returns the message if
@@ -121,15 +170,17 @@ impl Engine {
         if self.is_agent(delivery.from) && !policy.has_counter {
             return Some(delivery);
         }
-        if spoofed.is_none() {
+        let (nth, at) = (self.trace.nth(original), self.state.now);
+        let is_closed = self.state.transport.as_ref()?.is_closed((from, to), nth);
+        if spoofed.is_none() && !is_closed {
             self.acknowledge(&delivery, policy);
         }
-        let (nth, at) = (self.trace.nth(original), self.state.now);
         let arrival = Arrival { delivery, original, pair: (from, to), nth, at };
         let transport = self.state.transport.as_mut()?;
-        let is_known = transport.has_accepted(original) || transport.is_waiting(&arrival);
+        let is_known = transport.has_received(original);
         let by_counter = policy.tag.filter(|_| policy.has_counter && is_known);
-        let by_order = policy.order.filter(|_| transport.is_past(&arrival) || transport.is_waiting(&arrival));
+        let is_unwanted = is_closed || transport.is_past(&arrival) || transport.is_waiting(original);
+        let by_order = if is_unwanted { policy.order } else { None };
         let (by, why) = match (spoofed.and(policy.tag), by_order.or(by_counter)) {
             (_, None) if transport.must_wait(&arrival) => {
                 transport.waiting.push(arrival);
@@ -142,6 +193,7 @@ impl Engine {
             }
             (Some(by), Some(_)) => (by, fates::REPLAY_REJECTED),
             (None, Some(by)) if is_known => (by, fates::DUPLICATE_DISCARDED),
+            (None, Some(by)) if is_closed => (by, fates::CLOSED),
             (None, Some(by)) => (by, fates::TOO_LATE),
         };
         // The acknowledgement may have ended the wait for this message.
@@ -168,7 +220,7 @@ impl Engine {
         }
         // The timeout is 2.5 times the longest one-way delay, which the acknowledgement is assumed to take.
         if let Some(transport) = &mut self.state.transport {
-            transport.acknowledge(message, self.state.now + Duration(timeout.0 / 5 * 2));
+            transport.acknowledge(message, (from, to), self.state.now + Duration(timeout.0 / 5 * 2));
         }
     }
 
@@ -198,14 +250,45 @@ impl Engine {
         let Some(transport) = self.state.transport.as_mut().filter(|_| self.network.has(node)) else {
             return;
         };
+        let incoming = transport.streams.iter().filter(|(pair, _)| pair.1 == node);
+        let incoming = Vec::from_iter(incoming.map(|(pair, stream)| (*pair, stream.next)));
         for lost in transport.crash(node) {
             self.reject(&lost.delivery, "crash", "node down");
         }
+        for (pair, end) in incoming {
+            self.close_connection(pair, end);
+        }
+        self.state.restart_timers(|it| it.packet.from == node);
         self.state.schedule_all_waiting();
+    }
+
+    /// Opens new connections between a node that has restarted and the other nodes.
+    pub(super) fn reconnect(&mut self, node: NodeId) {
+        let Some(transport) = &mut self.state.transport else { return };
+        for (&(from, to), stream) in &mut transport.streams {
+            if (from == node || to == node) && stream.open_from == GIVEN_UP {
+                stream.open_from = stream.next;
+            }
+        }
+        // Resends that went unanswered while the node was down must not close its new connections.
+        self.state.restart_timers(|it| it.packet.to == node);
     }
 }
 
 impl State {
+    /// Undoes the doubling of the timeouts of the chosen messages, and gives them all their resends again.
+    fn restart_timers(&mut self, is_chosen: impl Fn(&Unacknowledged) -> bool) {
+        let Some(transport) = &mut self.transport else { return };
+        let (Some(_), Some((_, timeout))) = (transport.policy.order, transport.policy.resend) else { return };
+        for entry in transport.unacknowledged.iter_mut().filter(|it| is_chosen(it)) {
+            entry.resends = 0;
+            if entry.due > self.now + timeout {
+                entry.due = self.now + timeout;
+                self.queue.push(entry.due, Pending::Resend(entry.packet.message));
+            }
+        }
+    }
+
     /// Schedules the delivery of the next message between `pair`, if its turn has come. Each delivery needs a
     /// queue entry of its own, because a step of the engine runs only one handler.
     fn schedule_waiting(&mut self, pair: (NodeId, NodeId)) {

@@ -248,8 +248,8 @@ impl Engine {
                 self.state.nodes[from.index()].busy_until = at;
             }
         }
-        if self.state.transport.is_some() {
-            self.protect(&packet, at.max(now));
+        if self.state.transport.is_some() && !self.protect(&packet, at.max(now)) {
+            return;
         }
         let (network, mut around) = self.split();
         if at <= now {

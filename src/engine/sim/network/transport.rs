@@ -2,7 +2,12 @@
 //! receiver has accepted or holds back.
 //!
 //! A message's number among those between the same two nodes serves as its sequence number and its counter.
+//! In an ordered transport, a crash ends a node's connections, and later messages use new ones. A connection that a
+//! sender has given up on stays closed until one of its nodes restarts, because programs cannot reconnect.
+//!
 //! Must not depend on programs, the event queue or the trace.
+
+use std::collections::BTreeMap;
 
 use super::Delivery;
 use crate::base::{Duration, MessageId, NodeId, Ratio, TrueTime};
@@ -67,7 +72,28 @@ pub(crate) struct Unacknowledged {
     pub(crate) due: TrueTime,
     /// Whether an acknowledgement is on its way, but too late to prevent the next resend.
     pub(crate) is_answered: bool,
+    /// The sequence number at which the message's connection ended, if its sender has crashed. The message is not
+    /// resent, but holds up later ones until its timer expires, because a copy may still be in flight.
+    pub(crate) connection_end: Option<u32>,
 }
+
+impl Unacknowledged {
+    pub(crate) fn pair(&self) -> (NodeId, NodeId) {
+        (self.packet.from, self.packet.to)
+    }
+}
+
+/// The sequence numbers of an ordered transport from one node to another.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Stream {
+    /// The lowest sequence number whose connection is open, or [`GIVEN_UP`].
+    pub(crate) open_from: u32,
+    /// The sequence number of the sender's next message.
+    pub(crate) next: u32,
+}
+
+/// The value of [`Stream::open_from`] that closes the connection to all future messages too.
+pub(crate) const GIVEN_UP: u32 = u32::MAX;
 
 /// A message that has reached its receiver's transport layer.
 #[derive(Clone)]
@@ -89,6 +115,8 @@ pub(crate) struct Transport {
     pub(crate) unacknowledged: Vec<Unacknowledged>,
     /// The messages that receivers hold back until the earlier ones have arrived.
     pub(crate) waiting: Vec<Arrival>,
+    /// The streams by sender and receiver. Empty unless the transport is ordered.
+    pub(crate) streams: BTreeMap<(NodeId, NodeId), Stream>,
     /// The sequence number after the highest one delivered since the receiver's last crash, indexed by
     /// `from * nodes + to`.
     pub(crate) expected: Vec<u32>,
@@ -104,9 +132,22 @@ impl Transport {
             policy: Policy::default(),
             unacknowledged: Vec::new(),
             waiting: Vec::new(),
+            streams: BTreeMap::new(),
             expected: vec![0; nodes * nodes],
             accepted: Vec::new(),
             nodes,
+        }
+    }
+
+    /// Replaces the policy, and drops the state that the new one has no use for.
+    pub(crate) fn set_policy(&mut self, policy: Policy) {
+        self.policy = policy;
+        if policy.resend.is_none() {
+            self.unacknowledged.clear();
+        }
+        if policy.order.is_none() {
+            self.streams.clear();
+            self.unacknowledged.retain(|it| it.connection_end.is_none());
         }
     }
 
@@ -115,14 +156,18 @@ impl Transport {
         self.unacknowledged.iter().position(|it| it.packet.message == message)
     }
 
-    /// Takes note of an acknowledgement that will reach the sender at the time `at`.
-    pub(crate) fn acknowledge(&mut self, message: MessageId, at: TrueTime) {
-        let Some(index) = self.find(message) else { return };
-        if at <= self.unacknowledged[index].due {
-            self.unacknowledged.remove(index);
-        } else {
-            self.unacknowledged[index].is_answered = true;
-        }
+    /// Takes note of an acknowledgement that will reach the sender at the time `at`. In an ordered transport, it
+    /// also covers every other message between `pair` that the receiver has.
+    pub(crate) fn acknowledge(&mut self, message: MessageId, pair: (NodeId, NodeId), at: TrueTime) {
+        let mut entries = std::mem::take(&mut self.unacknowledged);
+        entries.retain_mut(|entry| {
+            let own = entry.packet.message;
+            let is_covered = own == message
+                || self.policy.order.is_some() && entry.pair() == pair && self.has_received(own);
+            entry.is_answered |= is_covered;
+            !is_covered || at > entry.due
+        });
+        self.unacknowledged = entries;
     }
 
     /// Extends the sender's timer for `packet` by `by`, if that is its latest copy, and returns the new expiry.
@@ -133,13 +178,30 @@ impl Transport {
         Some(entry.due)
     }
 
-    pub(crate) fn has_accepted(&self, message: MessageId) -> bool {
-        self.accepted.get(message.index()) == Some(&true)
+    /// Returns whether the receiver has delivered `message`, or is holding it back.
+    pub(crate) fn has_received(&self, message: MessageId) -> bool {
+        self.accepted.get(message.index()) == Some(&true) || self.is_waiting(message)
     }
 
-    /// Returns whether the receiver is holding back another copy of the same message.
-    pub(crate) fn is_waiting(&self, arrival: &Arrival) -> bool {
-        self.waiting.iter().any(|other| other.original == arrival.original)
+    /// Returns whether the receiver is holding back a copy of `message`.
+    pub(crate) fn is_waiting(&self, message: MessageId) -> bool {
+        self.waiting.iter().any(|it| it.original == message)
+    }
+
+    /// Returns whether the message with the sequence number `nth` belongs to a connection that has closed.
+    pub(crate) fn is_closed(&self, pair: (NodeId, NodeId), nth: u32) -> bool {
+        self.streams.get(&pair).is_some_and(|stream| nth < stream.open_from)
+    }
+
+    /// Closes the connection for the messages between `pair` with sequence numbers below `end`. Returns the messages
+    /// that the receiver never got, and those that it was holding back.
+    pub(crate) fn close(&mut self, pair: (NodeId, NodeId), end: u32) -> (Vec<Unacknowledged>, Vec<Arrival>) {
+        let stream = self.streams.entry(pair).or_default();
+        stream.open_from = stream.open_from.max(end);
+        let mut missing =
+            Vec::from_iter(self.unacknowledged.extract_if(.., |it| it.pair() == pair && it.packet.nth < end));
+        missing.retain(|it| !self.has_received(it.packet.message));
+        (missing, self.waiting.extract_if(.., |it| it.pair == pair && it.nth < end).collect())
     }
 
     /// Returns whether the receiver has delivered this message or a later one since its last crash.
@@ -147,10 +209,7 @@ impl Transport {
         arrival.nth < self.expected[self.index(arrival.pair)]
     }
 
-    /// Returns whether an earlier message is waiting too, or may still be resent.
-    ///
-    /// A message that its sender has abandoned holds up nothing. Real TCP would close the connection at that
-    /// point, and the nodes would open another.
+    /// Returns whether an earlier message is waiting too, or may still arrive.
     pub(crate) fn must_wait(&self, arrival: &Arrival) -> bool {
         let missing = self.expected[self.index(arrival.pair)]..arrival.nth;
         let is_missing = |Unacknowledged { packet, .. }: &Unacknowledged| {
@@ -180,7 +239,12 @@ impl Transport {
 
     /// Clears what a crashed node kept in memory, and returns the messages that it was holding back.
     pub(crate) fn crash(&mut self, node: NodeId) -> Vec<Arrival> {
-        self.unacknowledged.retain(|it| it.packet.from != node);
+        self.unacknowledged.retain(|it| it.packet.from != node || self.policy.order.is_some());
+        for entry in self.unacknowledged.iter_mut().filter(|it| it.packet.from == node) {
+            // A message from before the transport became ordered has no stream.
+            let next = self.streams.get(&entry.pair()).map_or(0, |stream| stream.next);
+            entry.connection_end.get_or_insert(next.max(entry.packet.nth + 1));
+        }
         for from in NodeId::first(self.nodes) {
             let index = self.index((from, node));
             self.expected[index] = 0;

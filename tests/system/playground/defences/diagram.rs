@@ -143,6 +143,19 @@ fn a_rejected_message_has_a_reason_and_no_dot() {
 }
 
 #[test]
+fn the_picture_and_the_sentences_say_that_a_connection_closed() {
+    let mut model = defended(opened("snapshot"), "reliable", "tcp");
+    model.dispatch(Msg::Dial("reliable.timeout".to_owned(), 20_000_000));
+    model.dispatch(Msg::Dial("reliable.loss".to_owned(), 1_000_000));
+    model.dispatch(Msg::ToEnd);
+    assert!(labels(&on_laptop(&model), "connection closed") > 0);
+    let note = rules::defence::of_message(&model, first_with(&model, fates::TIMED_OUT));
+    assert!(note.is_some_and(|it| it.sentence.contains("gave up")));
+    let sentence = lightcone_app::lab::effect::sentence(&model).unwrap_or_default();
+    assert!(sentence.contains("gave up and closed"), "{sentence}");
+}
+
+#[test]
 fn a_replay_in_a_drawing_is_not_called_forged() {
     let picture = on_laptop(&defended(drawings::opened(CHECKOUT), "secure", "counter"));
     assert_eq!(["replayed", "forged", "replay"].map(|text| labels(&picture, text)), [1, 0, 1]);

@@ -193,6 +193,32 @@ fn out_of_order(engine: &Engine) -> Option<EventId> {
     None
 }
 
+/// Returns the first delivery that skips an earlier message on the same connection. A crash or a restart of either
+/// node begins a new connection. An attacker's copy can stand in for a message, so such runs are not checked.
+fn past_a_gap(engine: &Engine) -> Option<EventId> {
+    let trace = engine.trace();
+    let mut connections = vec![0; trace.nodes()];
+    let mut undelivered = BTreeMap::new();
+    for event in trace.events() {
+        if matches!(trace.kind(event), EventKind::Crash | EventKind::Restart) {
+            connections[trace.node(event).index()] += 1;
+        }
+        let Some(message) = trace.message(event) else { continue };
+        let (from, to) = (trace.sender(message), trace.receiver(message));
+        if engine.is_agent(from) && is_delivery(trace, event) {
+            return None;
+        } else if trace.kind(event) == EventKind::Send && !engine.is_internal(from, to) {
+            undelivered.insert(message, [from, to].map(|it| (it, connections[it.index()])));
+        } else if is_delivery(trace, event)
+            && let Some(connection) = undelivered.remove(&message)
+            && undelivered.range(..message).any(|(_, other)| *other == connection)
+        {
+            return Some(event);
+        }
+    }
+    None
+}
+
 /// Returns the first delivery whose bytes the named sender had not sent to that receiver. If `is_counted`, each
 /// send accounts for only one delivery.
 fn unaccounted(engine: &Engine, is_counted: bool) -> Option<EventId> {
@@ -249,8 +275,26 @@ fn assert_holds(fault: &str, defence: &str, checks: &[Check], exercised: &[&str]
 
 #[test]
 #[ignore = "slow"]
-fn tcp_delivers_in_order_and_at_most_once_between_crashes() {
-    assert_holds("reliable", "tcp", &[out_of_order], &[fates::RESENT, fates::DUPLICATE_DISCARDED]);
+fn tcp_delivers_in_order_without_gaps_and_at_most_once_between_crashes() {
+    let exercised = [fates::RESENT, fates::DUPLICATE_DISCARDED];
+    assert_holds("reliable", "tcp", &[out_of_order, past_a_gap], &exercised);
+}
+
+#[test]
+#[ignore = "slow"]
+fn snapshot_over_tcp_is_never_wrong_however_much_is_lost() {
+    let protocol = protocols::load("snapshot").expect("a protocol");
+    for seed in 0..100 {
+        let dials = [("reliable.defence", "tcp"), ("reliable.loss", "500000")];
+        let mut run = protocol.run.spec.clone().with_dials(&dials).expect("dials");
+        let mut settings = run.settings().clone();
+        settings.assume.insert("reliable".to_owned(), false);
+        run.set(settings).expect("settings");
+        run.seed = Seed(seed);
+        let mut engine = run.start();
+        while engine.step().is_ok() {}
+        assert!(protocol.properties(&run, &engine, true).iter().all(|it| !it.is_violated()), "seed {seed}");
+    }
 }
 
 #[test]
@@ -269,7 +313,7 @@ fn counter_passes_no_message_twice() {
 #[ignore = "slow"]
 fn tag_and_counter_over_tcp_keep_all_three_promises() {
     let exercised = [fates::BAD_TAG, fates::REPLAY_REJECTED, fates::RESENT];
-    assert_holds("secure", "tcp", &[out_of_order, repeated], &exercised);
+    assert_holds("secure", "tcp", &[out_of_order, past_a_gap, repeated], &exercised);
 }
 
 #[test]

@@ -30,6 +30,7 @@ impl Narrator<'_> {
         let clause = match loss.map(|it| (it.fault, it.effect)) {
             Some((_, fates::BAD_TAG)) => say!("drawing.rejected", what),
             Some((_, fates::TOO_LATE)) => say!("drawing.too-late", what),
+            Some((_, fates::CLOSED)) => say!("drawing.closed", what),
             Some((fates::CRASH, _)) => {
                 say!("drawing.found-down", what, to = self.node(trace.receiver(message)))
             }
