@@ -31,6 +31,7 @@ mod raft;
 mod remedies;
 mod rules;
 mod sandbox;
+mod searches;
 mod seeds;
 mod shop;
 mod shrink;

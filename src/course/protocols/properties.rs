@@ -116,7 +116,9 @@ impl PropertySpec {
 
     pub(super) fn outcome(&self, run: &Evidence<'_>) -> PropertyState {
         match self.source {
-            Source::Check(check) => check(run),
+            Source::Check(check) => run.checked(check).unwrap_or_else(|wrong| {
+                PropertyState::Unknown(say!("property.wrong-program", node = run.trace().shown_name(wrong.0)))
+            }),
             Source::Claim(claim, failure) => claim_outcome(claim, translate(failure), run),
         }
     }
@@ -129,12 +131,12 @@ fn claim_outcome(claim: &Claim, failure: &str, run: &Evidence<'_>) -> PropertySt
         let nodes = Vec::from_iter(event.map(|event| run.trace().node(event)));
         (fill(failure, &[("node", &checks::names(run, &nodes))]), nodes)
     };
-    match (claim.check)(&Evidence::new(run.engine, run.spec, true)) {
+    match claim.verdict(&Evidence::new(run.engine, run.spec, true)) {
         Verdict::Holds => PropertyState::Holds,
         Verdict::Undecided => PropertyState::Unknown(String::new()),
         Verdict::Broken(event) => {
             let (detail, nodes) = describe(event);
-            match (claim.check)(run) {
+            match claim.verdict(run) {
                 Verdict::Broken(_) => PropertyState::Violated(event, detail, nodes),
                 Verdict::Holds | Verdict::Undecided => PropertyState::Pending(detail, nodes),
             }

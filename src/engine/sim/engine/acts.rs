@@ -253,6 +253,7 @@ impl Engine {
         node.program = Some(program);
         node.status = NodeStatus::Up;
         self.event(EventKind::Restart, id, "restart");
+        self.reconnect(id);
         self.run_program(id, &TurnInput::Start);
     }
 
