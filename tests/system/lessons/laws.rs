@@ -10,7 +10,7 @@ use super::walk::Stop::{Answered, Asked, Beat, Chosen, Lab, Lanes};
 use super::walk::{At, Law, Sight, Visit, Walked, walk};
 use super::{
     aids, camera, captions, causes, chosen_puzzles, chosen_topics, commit_marks, endings, fairness, flow,
-    form, frames, grammar, hands, ink, leads, leftovers, links, morals, numbers, orientation, paper,
+    form, frames, grammar, hands, ink, leads, leftovers, limits, links, morals, numbers, orientation, paper,
     pictures, points, puzzles, report, rules, spotlight,
 };
 use crate::source::{code_of, files};
@@ -40,6 +40,8 @@ fn laws() -> Vec<Law> {
         Law::of_step(hands::no_two_goals_of_a_lesson_are_solved_by_the_same_move),
         Law::of_step(hands::no_path_goal_is_solved_by_blindly_changing_all_controls),
         Law::of_step(hands::each_step_with_a_run_has_a_caption),
+        Law::of_step(limits::a_time_limit_that_refuses_a_late_solution_is_stated).counting(|_| 12),
+        Law::of_step(limits::a_delay_that_outlasts_the_run_is_accepted_or_explained).counting(|_| 8),
         Law::of_step(paper::answers_are_in_the_answer_key_and_not_on_the_worksheet).also_without_run(),
         Law::of_lesson(paper::worksheets_print_every_program_line),
         Law::of_step(puzzles::worksheet_has_the_rules_and_key_has_the_solution_and_fix).also_without_run(),

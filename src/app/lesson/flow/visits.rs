@@ -5,6 +5,7 @@ use lightcone_course::scenes::RunSpec;
 use lightcone_engine::sim::Position;
 
 use crate::hand_in::evidence::{self, RUN};
+use crate::lesson::state::display::Drag;
 use crate::lesson::state::visits::{SavedStep, Visits};
 use crate::lesson::{Stop, beats, plain};
 use crate::{Model, Phase};
@@ -98,13 +99,14 @@ impl Model {
         self.guide().visits.is_resumed
     }
 
-    /// Returns whether the learner has made moves in a game, or in a manually stepped task, but has not won
-    /// yet. Such moves cannot be undone by tapping the diagram.
+    /// Returns whether the learner has intervened in the run of a game or a goal, but has not won yet.
     pub fn has_unfinished_moves(&self) -> bool {
+        let guide = self.guide();
         let has_moved = self.present_run().is_some_and(|it| it.spec.tape != *self.engine().tape());
-        has_moved
-            && self.is_asking()
-            && (self.beat().is_some() || self.is_by_hand() && self.guide().task().is_goal())
+        let is_open_goal =
+            matches!(guide.task(), Task::Goal(_)) && guide.phase == Phase::Asked && guide.drag == Drag::None;
+        let is_played = self.beat().is_some() || self.is_by_hand() && guide.task().is_goal();
+        has_moved && (is_open_goal || self.is_asking() && is_played)
     }
 
     /// Returns the headings of the lesson's steps as plain text.

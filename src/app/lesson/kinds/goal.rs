@@ -4,7 +4,8 @@
 use lightcone_course::lesson::{Fact, Reached, ShownRun, Until};
 use lightcone_course::scenes::{Evidence, RunSpec};
 use lightcone_engine::base::{Duration, TrueTime};
-use lightcone_engine::sim::{Act, Position};
+use lightcone_engine::sim::{Act, MessageRef, Position};
+use lightcone_words::say;
 
 use super::{Entry, Kind};
 use crate::lesson::Stop;
@@ -29,7 +30,15 @@ impl Kind for Goal {
     fn run_changed(&self, model: &mut Model) {
         if let Some(attempt) = Attempt::judge(model) {
             attempt.show(model);
-            attempt.conclude(model, &|model| miss_feedback(model, &attempt.shown));
+            attempt.conclude(model, &|model| {
+                let miss = miss_feedback(model, &attempt.shown);
+                if !miss.is_empty()
+                    && let Some(end) = end_before_delayed_arrival(&attempt.shown, &model.spec())
+                {
+                    return format!("{miss} {}", say!("network.too-late", end));
+                }
+                miss
+            });
         }
     }
 }
@@ -115,7 +124,9 @@ impl Attempt {
             let expected = || model.pictured_task().solution().and_then(|run| shown.until.reach(run));
             let is_late = found > to && expected().is_some_and(|expected| deciding_time(&expected) <= to);
             let late = if is_late { found.since(to).0 + to.since(from).0 / 4 } else { 0 };
-            model.lesson.set_frame(Some((from + Duration(late), to + Duration(late))));
+            // A delayed message must stay in sight from its send.
+            let start = if delayed(shown, &model.spec()).is_empty() { from + Duration(late) } else { from };
+            model.lesson.set_frame(Some((start, to + Duration(late))));
         } else if !shown.controls.flips.is_empty() {
             let last = self.end.map_or(to, |end| end.now);
             model.lesson.set_frame(Some((from, to.max(last + Duration(last.since(from).0 / 14)))));
@@ -165,6 +176,27 @@ pub(super) fn miss_feedback(model: &Model, shown: &ShownRun) -> String {
     } else {
         String::new()
     }
+}
+
+/// Returns the messages that the learner has delayed in `run`.
+fn delayed(shown: &ShownRun, run: &RunSpec) -> Vec<MessageRef> {
+    let is_given = |act: &Act| shown.spec.tape.actions().iter().any(|given| given.act == *act);
+    let name = |act: &Act| match act {
+        Act::Delay(name, _) if !is_given(act) => Some(*name),
+        _ => None,
+    };
+    run.tape.actions().iter().filter_map(|action| name(&action.act)).collect()
+}
+
+/// Returns the time up to which the goal judges `run`, if a message that the learner delayed is still on its way then.
+fn end_before_delayed_arrival(shown: &ShownRun, run: &RunSpec) -> Option<TrueTime> {
+    let delayed = delayed(shown, run);
+    if delayed.is_empty() {
+        return None;
+    }
+    let end = if let Until::Time(end) = shown.until { end } else { run.start().setup().horizon };
+    let engine = Until::Time(end).reach(run)?.engine;
+    engine.in_flight().iter().any(|packet| delayed.contains(&packet.name)).then_some(end)
 }
 
 /// Widens the time window to include the event being dragged.

@@ -18,6 +18,9 @@ use crate::kit::words::say;
 /// The maximum duration that can be entered, in seconds. It is far longer than any scene.
 const MAX_SECONDS: f64 = 3_600.0;
 
+/// The duration that a dialog offers, in milliseconds.
+const DEFAULT_MILLIS: &str = "250";
+
 /// The selectable time units, each with its length in nanoseconds.
 const UNITS: [(&str, f64); 3] = [("ms", 1e6), ("s", 1e9), ("µs", 1e3)];
 
@@ -39,10 +42,7 @@ pub(super) fn delay(menus: Menus) -> El {
         let by = Duration(nanos as u64);
         match menus.asked.get_untracked() {
             Some(Prompt::Delay(name)) => menus.page.send(Msg::Act(Act::Delay(name, by))),
-            Some(Prompt::Arrival(name)) => {
-                let total = menus.page.read(|model| model.delay_of(name)) + by;
-                menus.page.send(Msg::Network(NetworkMsg::Delay(name, total)));
-            }
+            Some(Prompt::Arrival(name)) => menus.page.send(Msg::Network(NetworkMsg::Delay(name, by))),
             Some(Prompt::Clock(..)) | None => {}
         }
     };
@@ -129,13 +129,14 @@ fn ask(
             ("inputmode", "decimal"),
             ("autocomplete", "off"),
             ("size", "6"),
-            ("value", "250"),
+            ("value", DEFAULT_MILLIS),
         ])
         .attr_by("aria-invalid", move || is_wrong().then(|| "true".to_owned()))
         .attr_by("aria-describedby", move || is_wrong().then(|| described_by.clone()));
     let unit = el("select")
         .attr("aria-label", say!("ask.unit"))
         .children(UNITS.map(|(name, _)| el("option").text(name)));
+    let units = unit.clone();
     let (written, chosen) = (value.clone(), unit.clone());
     let submit = move || {
         let text = written.cast::<HtmlInputElement>().map(|value| value.value()).unwrap_or_default();
@@ -180,6 +181,10 @@ fn ask(
             wrong.set(None);
             crate::kit::dom::show_modal(&dialog);
             if let Some(value) = value.cast::<HtmlInputElement>() {
+                if let Some(millis) = untrack(|| current_millis(menus)) {
+                    value.set_value(&millis);
+                    units.cast::<HtmlSelectElement>().inspect(|units| units.set_selected_index(0));
+                }
                 crate::kit::dom::focus(&value);
                 value.select();
             }
@@ -188,6 +193,16 @@ fn ask(
         }
     });
     dialog
+}
+
+/// Returns the delay in milliseconds that the open dialog replaces, or the default for a message without one. Returns
+/// `None` if the dialog replaces no delay.
+fn current_millis(menus: Menus) -> Option<String> {
+    let Prompt::Arrival(name) = menus.asked.get()? else { return None };
+    Some(match menus.page.read(|model| model.delay_of(name)) {
+        Duration::ZERO => DEFAULT_MILLIS.to_owned(),
+        Duration(nanos) => (nanos as f64 / 1e6).to_string(),
+    })
 }
 
 /// Parses `text` as a duration in `unit` and returns it in nanoseconds, or returns an error message.

@@ -212,10 +212,15 @@ fn of_message(menus: Menus, name: MessageRef) -> Vec<Item> {
         }
         let state = message_named(model.trace(), name).map(|message| model.trace().state(message));
         let can_change = state != Some(MessageState::Lost);
-        vec![
+        let mut items = vec![
             Item::when(can_change, say!("puzzles.lose"), toggle),
             Item::when(can_change, say!("menu.delay-dialog"), move || menus.ask(Prompt::Arrival(name))),
-        ]
+        ];
+        if model.delay_of(name) > Duration::ZERO {
+            let remove = move || page.send(Msg::Network(NetworkMsg::Delay(name, Duration::ZERO)));
+            items.push(Item::new(say!("menu.remove-delay"), remove));
+        }
+        items
     })
 }
 
