@@ -76,6 +76,32 @@ impl Progress {
         }
     }
 
+    /// Takes over the first answers and the better results from `stored`, the progress that all tabs share. Unlike
+    /// [`Self::merge`], it changes neither the steps of a lesson that is known here nor which of them is open.
+    pub fn adopt(&mut self, stored: &Self) {
+        self.first_answers.extend(stored.first_answers.clone());
+        for lesson in stored.lessons() {
+            let is_new = !self.ids.contains_key(lesson);
+            if is_new {
+                self.restore(lesson, &stored.store(lesson).unwrap_or_default());
+            }
+            let own = self.records(lesson);
+            // A result is stored in two writes, and is known only once its step is marked as done.
+            for theirs in stored.records(lesson).iter().filter(|it| it.is_done) {
+                let Some(index) = own.iter().position(|it| it.id == theirs.id) else { continue };
+                let evidence = stored.evidence(lesson, &theirs.id);
+                let is_better = stored.rank(lesson, theirs) > self.rank(lesson, &own[index])
+                    || Best::beats(evidence, self.evidence(lesson, &theirs.id));
+                if is_better && !own[index].is_retired {
+                    self.done(lesson, index, Some(!theirs.is_missed));
+                }
+                if is_better || is_new {
+                    self.set_evidence(lesson, &theirs.id, evidence);
+                }
+            }
+        }
+    }
+
     pub(super) fn rank(&self, lesson: &str, step: &Record) -> Rank {
         match (kind(self.evidence(lesson, &step.id)), step.is_missed) {
             (ANSWER, true) => Rank::WrongAnswer,

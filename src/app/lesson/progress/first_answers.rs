@@ -49,19 +49,6 @@ impl Progress {
         }
     }
 
-    /// Takes over a question's first answer and its point from `stored`, the progress that all tabs share.
-    pub fn adopt_answer(&mut self, lesson: &str, step: &str, stored: &Self) {
-        if !stored.first_answer(lesson, step).is_empty() {
-            self.set_first_answer(lesson, step, stored.first_answer(lesson, step));
-        }
-        let index = self.steps(lesson).iter().position(|id| id == step);
-        if let Some(index) = index.filter(|_| stored.has_point(lesson, step) && !self.has_point(lesson, step))
-        {
-            self.done(lesson, index, Some(true));
-            self.set_evidence(lesson, step, stored.evidence(lesson, step));
-        }
-    }
-
     /// Clears all recorded first answers. Returns `None` if there were none.
     pub(crate) fn forget_first_answers(&mut self) -> Option<()> {
         (!std::mem::take(&mut self.first_answers).is_empty()).then_some(())

@@ -41,6 +41,7 @@ pub(super) fn welcome(play: Play, is_touched: Memo<bool>) -> Welcome {
     });
     let next = Memo::new(move || {
         restores::track();
+        crate::kit::storage::track_other_tabs();
         let names_dare = matches!(play.host.screen(), Screen::Play(PlayRoute { run: Some(run), .. })
             if Dares::index_in(&run).is_some());
         let is_wanted = !play.is_lecture() && !names_dare && next::is_later_visit(play.host);

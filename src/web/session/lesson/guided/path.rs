@@ -12,7 +12,9 @@ use lightcone_course::scenes::shop::Dare;
 
 use super::points::share_bar;
 use crate::kit::el::{El, el, follow};
+use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
+use crate::kit::storage;
 use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::session::teach::hand_in::module::states;
@@ -47,15 +49,23 @@ pub(super) fn after_lesson(page: Page) -> Option<Next> {
     (!page.is_embedded && next::is_on_path(page.host, lesson)).then(|| next::after(page.host, Some(lesson)))
 }
 
-/// Builds the course map's banner with the next item of the learning path and the *Continue* button.
-pub(super) fn heading(page: Page) -> Option<El> {
-    let next = Some(next::after(page.host, None)).filter(|next| next.item != PathItem::Map)?;
+/// Returns a view of the course map's banner, which follows the learner's work in other tabs.
+pub(super) fn heading(page: Page) -> impl Fn() -> Vec<El> {
+    let next = Memo::new(move || {
+        storage::track_other_tabs();
+        Some(next::after(page.host, None)).filter(|next| next.item != PathItem::Map)
+    });
+    move || Vec::from_iter(next.get().map(|next| untrack(|| banner(page, &next))))
+}
+
+/// Builds the banner with the next item of the learning path and the *Continue* button.
+fn banner(page: Page, next: &Next) -> El {
     let says = el("p").child(el("b").text(&say!("lesson.next-is", what = next.title)));
     let says =
         says.children(if super::points::has_teacher(page) { Vec::new() } else { module_progress(page) });
     let has_warmed_up = Dare::ALL.into_iter().any(|dare| next::is_done(page.host, PathItem::Dare(dare)));
     let says = says.maybe(has_warmed_up.then(|| el("span").text(say!("next.warm-ups"))));
-    Some(el("div").class("up-next").child(says).child(next.continue_button(page.host)))
+    el("div").class("up-next").child(says).child(next.continue_button(page.host))
 }
 
 /// Builds a sentence and a bar that show how many of the module's tasks are completed. They appear once the
