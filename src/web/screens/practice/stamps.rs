@@ -35,6 +35,8 @@ struct Fields {
     entries: usize,
     /// Whether every correct value is a single digit. If so, typing a digit moves to the next field.
     is_one_digit: bool,
+    /// Whether a digit has just moved the focus, so that a key which would move it again must not.
+    has_advanced: StoredValue<bool>,
 }
 
 pub(super) fn fields(attempt: RwSignal<Attempt>, surface: Surface, check: &Rc<dyn Fn()>) -> El {
@@ -43,7 +45,13 @@ pub(super) fn fields(attempt: RwSignal<Attempt>, surface: Surface, check: &Rc<dy
     let entries = key.first().map_or(1, Vec::len);
     let inputs = Vec::from_iter(key.iter().flatten().map(|_| el("input")));
     let is_one_digit = key.iter().flatten().all(|number| *number < Some(10));
-    let fields = Fields { attempt, inputs: StoredValue::new_local(inputs.clone()), entries, is_one_digit };
+    let fields = Fields {
+        attempt,
+        inputs: StoredValue::new_local(inputs.clone()),
+        entries,
+        is_one_digit,
+        has_advanced: StoredValue::new(false),
+    };
     follow(move || {
         let Some(layout) = surface.layout() else { return };
         for (index, input) in fields.inputs.get_value().iter().enumerate() {
@@ -64,12 +72,13 @@ pub(super) fn fields(attempt: RwSignal<Attempt>, surface: Surface, check: &Rc<dy
             .attrs(&[("inputmode", "numeric"), ("autocomplete", "off"), ("aria-label", &name)])
             .prop_by("value", move || fields.text(index))
             .on("focus", move |_: Event| {
+                fields.has_advanced.set_value(false);
                 attempt.update(|attempt| attempt.typing_at = Some(index / entries));
                 own.iter().filter(|_| !is_one_digit).for_each(HtmlInputElement::select);
             })
             .on("input", move |event: Event| untrack(|| fields.type_in(index, &event_target_value(&event))))
             .on("keydown", move |event: KeyboardEvent| {
-                if untrack(|| fields.press(index, &event.key(), &*check)) {
+                if untrack(|| fields.press(index, &event, &*check)) {
                     event.prevent_default();
                 }
             })
@@ -110,12 +119,15 @@ impl Fields {
         let new = if digits.len() > 1 { digits.replacen(&old, "", 1) } else { digits };
         self.set(index, new.parse().ok());
         self.focus(index + 1);
+        self.has_advanced.set_value(index + 1 < self.inputs.with_value(Vec::len));
     }
 
     /// Handles a key in the field at `index`. Returns whether it was handled.
-    fn press(self, index: usize, key: &str, check: &dyn Fn()) -> bool {
-        let previous = index.saturating_sub(1);
-        match key {
+    fn press(self, index: usize, event: &KeyboardEvent, check: &dyn Fn()) -> bool {
+        let (previous, has_advanced) = (index.saturating_sub(1), self.has_advanced.get_value());
+        self.has_advanced.set_value(false);
+        match event.key().as_str() {
+            "Tab" | "ArrowRight" if has_advanced && !event.shift_key() => {}
             "Enter" => check(),
             "ArrowLeft" => self.focus(previous),
             "ArrowRight" => self.focus(index + 1),
