@@ -148,7 +148,9 @@ impl Learner<'_> {
     /// suggested when none of the course's own remain ahead, and the optional ones of *Going further* come last.
     pub fn next(&self, ended: Option<PathItem>) -> PathItem {
         let (path, last) = (self.path(), self.last_lesson());
-        if let Some(under_way) = last.filter(|last| ended.is_none() && self.is_due(*last)) {
+        if ended.is_none()
+            && let Some(under_way) = last.and_then(|last| self.under_way(last))
+        {
             return under_way;
         }
         // The dares are an introduction, which a learner who has worked on a lesson no longer needs.
@@ -191,6 +193,22 @@ impl Learner<'_> {
             .or_else(|| find(optional_ahead, &is_open))
             .or_else(|| find(optional_behind, &is_open))
             .unwrap_or(PathItem::Map)
+    }
+
+    /// Returns the lesson to resume for a learner who saw `last` most recently. An optional lesson gives way to an
+    /// unfinished one of the module, and an optional challenge is never resumed.
+    fn under_way(&self, last: PathItem) -> Option<PathItem> {
+        let required = self.items_of(self.module_parts());
+        if let PathItem::Lesson(id) = last
+            && let Some(topic) = syllabus::find(id)
+            && !required.contains(&last)
+        {
+            let begun = required.into_iter().find(|it| self.has_work(*it) && self.is_due(*it));
+            if begun.is_some() || topic.is_challenge() {
+                return begun;
+            }
+        }
+        self.is_due(last).then_some(last)
     }
 
     /// Returns whether the learner has yet to reach the end of an activity, or has left a lesson's task open.

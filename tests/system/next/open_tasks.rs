@@ -127,6 +127,19 @@ fn viewed_solution_is_not_done_and_does_not_hold_up_continue() {
 }
 
 #[test]
+fn optional_lesson_or_challenge_does_not_displace_an_open_question_of_the_module() {
+    let mut model = learner_at("code-review", 0);
+    answer_wrongly(&mut model);
+    for optional in ["challenge-ids", "gossip"] {
+        let mut profile = Profile::of_model(&model);
+        profile.set("last-lesson", optional);
+        assert_eq!(profile.address(), "#code-review", "{optional}");
+    }
+    let only_tried = Profile::of(&[("last-lesson", "challenge-ids")]);
+    assert_eq!(only_tried.next(None), Profile::default().next(None));
+}
+
+#[test]
 fn optional_lessons_are_suggested_only_when_the_module_has_no_open_task() {
     assert_eq!(Profile::of_graduate().address(), "#real-causes");
     for (changes, open) in [

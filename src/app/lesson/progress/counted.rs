@@ -25,6 +25,14 @@ impl Progress {
         way
     }
 
+    /// Returns how many of a lesson's steps count as done, and how many there are. Neither includes the summary.
+    pub fn count_without_summary(&self, lesson: &str) -> (usize, usize) {
+        let (way, summary) =
+            (self.counted_way(lesson), self.steps(lesson).iter().position(|id| id == SUMMARY));
+        let done = way.done.iter().filter(|index| Some(**index) != summary).count();
+        (done, way.steps.saturating_sub(usize::from(summary.is_some())))
+    }
+
     /// Returns whether the learner has reached the end of a lesson, possibly by skipping tasks.
     pub(crate) fn has_ended(&self, lesson: &str) -> bool {
         let last = self.records(lesson).into_iter().rfind(|step| !step.is_retired);

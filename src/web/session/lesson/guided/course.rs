@@ -8,6 +8,7 @@ mod module;
 mod search;
 mod status;
 
+use lightcone_app::hand_in::module::completed;
 use lightcone_app::next::PathItem;
 use lightcone_app::next::path::{self, PathPart};
 use lightcone_app::route::Route;
@@ -19,13 +20,16 @@ use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::Icon;
 use lightcone_words::translate;
 
+use self::module::Results;
 use self::search::Search;
 use crate::kit::dom;
 use crate::kit::el::{El, button, el};
+use crate::kit::memo::Memo;
 use crate::kit::words::say;
 use crate::session::code::exercise;
 use crate::session::lesson::ways;
 use crate::session::page::Page;
+use crate::session::teach::hand_in::module::states;
 use crate::session::teach::own_lessons;
 use crate::shell::next;
 
@@ -44,15 +48,16 @@ pub(crate) fn course(page: Page) -> El {
     let search = Search::new(course);
     let title = el("h1").attr("tabindex", "-1").text(title(course));
     let head = el("div").class("course-head").child(title.clone()).child(el("p").text(&summary(page)));
+    let results = course.is_listed.then(|| states(page));
     let parts = course.parts.iter().enumerate().filter_map(|(nth, it)| match it.id {
         Part::DROPPED if course.is_assignment() => None,
-        "" => listed_part(page, nth, it, &assigned),
+        "" => listed_part(page, nth, it, &assigned, results),
         _ => part(page, nth, it),
     });
     let parts = parts.chain(extra_lessons(page, course));
     let map = el("div")
         .has_by("hidden", move || search.has_query())
-        .maybe(super::path::heading(page))
+        .shows(super::path::heading(page))
         .child(super::points::of_course(page))
         .maybe((!assigned.is_empty()).then(|| module::view(page, &assigned)))
         .maybe(ways::to_all_chapters(page))
@@ -120,20 +125,26 @@ fn link(page: Page, id: &'static str, class: &str, way: &Way) -> El {
     if way.is_passed() { link.attr("data-passed", "") } else { link }
 }
 
-/// Builds a lesson's status label: its duration, or the learner's progress once it is started.
-fn state(topic: &Topic, way: &Way) -> El {
-    let says =
+/// Builds a lesson's status label: its duration, or the learner's progress once it is started. It counts the tasks in
+/// `results` if they include the lesson, and otherwise the steps before the summary.
+fn state(page: Page, topic: &Topic, way: Way, results: Option<Results>) -> El {
+    let minutes = syllabus::minutes([topic]);
+    let steps = page.read(|model| model.guide().progress.count_without_summary(topic.id));
+    let tasks = results.map(|results| module::tasks_of(PathItem::Lesson(topic.id), results));
+    el("small").class("state").text_by(move || {
+        let tasks = tasks.map(Memo::get).unwrap_or_default();
+        let (done, all) = if tasks.is_empty() { steps } else { (completed(&tasks), tasks.len()) };
         match (way.is_passed(), !way.missed.is_empty() && way.done.len() + way.missed.len() >= way.steps) {
             (true, _) => format!("✓ {}", say!("map.done")),
             (false, true) => say!("map.missed", n = way.missed.len()),
-            (false, false) if way.done.is_empty() => say!("map.minutes", n = syllabus::minutes([topic])),
-            (false, false) => say!("map.begun", done = way.done.len(), all = way.steps),
-        };
-    el("small").class("state").text(&says)
+            (false, false) if way.done.is_empty() => say!("map.minutes", n = minutes),
+            (false, false) => say!("map.begun", done, all),
+        }
+    })
 }
 
 /// Builds a lesson's tile, with its number, picture, title, subtitle and progress.
-fn tile(page: Page, nth: usize, topic: &Topic) -> El {
+fn tile(page: Page, nth: usize, topic: &Topic, results: Option<Results>) -> El {
     let way = lesson_progress(page, topic);
     let picture = match topic.emblem() {
         Some((icon, mut widget)) => {
@@ -148,12 +159,13 @@ fn tile(page: Page, nth: usize, topic: &Topic) -> El {
         }
     };
     let tile = link(page, topic.id, "tile", &way);
-    dom::set_style(tile.raw(), "--done", &(way.done.len() as f64 / way.steps.max(1) as f64).to_string());
+    let (done, all) = page.read(|model| model.guide().progress.count_without_summary(topic.id));
+    dom::set_style(tile.raw(), "--done", &(done as f64 / all.max(1) as f64).to_string());
     tile.child(el("span").class("number").text(&nth.to_string()))
         .child(el("span").class("emblem").attr("aria-hidden", "true").html(&picture))
         .child(el("b").text(titles::term(topic)))
         .child(el("small").text(&tiles::subtitle(topic)))
-        .child(state(topic, &way))
+        .child(state(page, topic, way, results))
 }
 
 /// Returns the icons of the first nodes in a lesson's scene. A sandbox program's nodes are shown as servers.
@@ -169,12 +181,18 @@ fn nodes(page: Page, id: &str) -> Vec<Icon> {
 
 /// Builds the section for one part of a custom course, with a tile for each lesson that is not in the
 /// `assigned` parts of the module. Returns `None` if there is no such lesson.
-fn listed_part(page: Page, nth: usize, part: &Part, assigned: &[PathPart]) -> Option<El> {
+fn listed_part(
+    page: Page,
+    nth: usize,
+    part: &Part,
+    assigned: &[PathPart],
+    results: Option<Results>,
+) -> Option<El> {
     let course = page.read(Model::course);
     let has_tile = |topic: &&Topic| assigned.iter().flat_map(PathPart::lessons).all(|id| id != topic.id);
     let numbered = |topic: &Topic| {
         let index = course.topics().filter(has_tile).position(|it| it.id == topic.id)?;
-        Some(el("li").child(tile(page, index + 1, topic)))
+        Some(el("li").child(tile(page, index + 1, topic, results)))
     };
     let tiles = Vec::from_iter(part.topics.iter().filter_map(numbered));
     let title = if tiles.len() == part.topics.len() { titles::part(part) } else { say!("maker.added") };
@@ -192,7 +210,7 @@ fn row(page: Page, topic: &Topic) -> El {
         .child(el("span").class("number"))
         .child(el("b").text(titles::term(topic)))
         .child(el("small").text(&tiles::subtitle(topic)))
-        .child(state(topic, &way));
+        .child(state(page, topic, way, None));
     el("li").child(link)
 }
 

@@ -22,7 +22,7 @@ use crate::session::teach::hand_in::module::{States, states};
 use crate::shell::next;
 
 /// The states of the learner's tasks, or the reason why they are unknown. `None` while lessons are loading.
-type Results = RwSignal<Option<Result<States, String>>>;
+pub(super) type Results = RwSignal<Option<Result<States, String>>>;
 
 /// Builds the top of the course map, with a section for each of the module's `parts`.
 pub(super) fn view(page: Page, parts: &[PathPart]) -> El {
@@ -46,7 +46,7 @@ pub(super) fn view(page: Page, parts: &[PathPart]) -> El {
 }
 
 /// Returns the tasks of `item`. There are none until the results are known.
-fn tasks_of(item: PathItem, results: Results) -> Memo<Vec<ModuleTask>> {
+pub(super) fn tasks_of(item: PathItem, results: Results) -> Memo<Vec<ModuleTask>> {
     Memo::new(move || {
         results.with(|results| match results {
             Some(Ok(states)) => states.tasks(item),
