@@ -101,6 +101,7 @@ fn exercise(page: Page, id: &str, linked: Option<String>) -> El {
         editor: RwSignal::new(editor),
     };
     writing.load();
+    on_cleanup(move || writing.judge_after_closing());
     let show_own =
         move |text: String| writing.change(&|editor, storage| editor.show_own(text.clone(), storage));
     let name = name(id);
@@ -204,16 +205,45 @@ impl OpenExercise {
                 Ok(Answer::Task(_) | Answer::Unknown) => return,
                 Err(why) => Err(why),
             };
-            if let Some(id) =
-                self.update(|editor, storage| editor.finish_check(version, reply, storage)).flatten()
-            {
-                self.page.solved.update(|solved| {
-                    if !solved.contains(&id) {
-                        solved.push(id);
-                    }
-                });
+            self.note_solved(
+                self.update(|editor, storage| editor.finish_check(version, reply, storage)).flatten(),
+            );
+        });
+    }
+
+    /// Checks the code of a view that is closing before it got a verdict, so that a pass still counts.
+    fn judge_after_closing(self) {
+        let Some(mut editor) = self.editor.try_get_untracked() else { return };
+        if editor.task().is_none() || !editor.is_stale() && editor.status().report().is_some() {
+            return;
+        }
+        let version = editor.version();
+        let Some(asked) = editor.begin_check(version) else { return };
+        spawn_local(async move {
+            if let Ok(Answer::Judged(report)) = ask_in_background(&asked).await {
+                self.note_solved(editor.finish_check(version, Ok(report), &mut Browser(self.saved)));
             }
         });
+    }
+
+    fn note_solved(self, id: Option<&'static str>) {
+        let Some(id) = id else { return };
+        self.page.solved.update(|solved| {
+            if !solved.contains(&id) {
+                solved.push(id);
+            }
+        });
+    }
+}
+
+/// Asks the judge, but gives way to every other request, and starts again after being cancelled by one.
+async fn ask_in_background(asked: &Ask) -> Result<Answer, String> {
+    loop {
+        judge::when_free().await;
+        match judge::ask(asked).await {
+            Err(why) if why == say!("write.overtaken") => {}
+            answer => return answer,
+        }
     }
 }
 
