@@ -156,6 +156,7 @@ impl Game {
             GameMsg::Play(made) if self.phase == Phase::Playing && self.play(made) => {
                 self.note_harm();
                 let is_won = self.fix.is_none() && self.board().failed_assertion().is_some();
+                self.duel.is_win_shared &= !is_won;
                 self.continue_fix();
                 self.record_round_wins();
                 return is_won.then(|| self.board().moves());

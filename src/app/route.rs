@@ -218,9 +218,8 @@ impl Route {
             (PRACTICE, [EXAM, seed, ..]) if seed.parse::<u64>().is_ok() => exam(),
             (_, rest) if let Some(id) = find_lesson(&name, own) => Self::Lesson(LessonRoute::parse(id, rest)),
             (PLAY, [] | [LECTURE]) => Self::Play(PlayRoute { run: None, is_lecture: parts.len() > 1 }),
-            (PRACTICE, []) => Self::Practice(None),
             (PRACTICE, [EXAM, ..]) => exam(),
-            (PRACTICE, rest) if let Some(address) = Address::parse(rest) => Self::Practice(Some(address)),
+            (PRACTICE, rest) => Self::Practice(Address::parse(rest)),
             (STEP, rest) => Self::Step(puzzle::Address {
                 puzzle: rest.first().map(|id| decoded(id)).unwrap_or_default(),
                 game: rest.get(1..).unwrap_or_default().join("/"),

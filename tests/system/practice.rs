@@ -255,7 +255,7 @@ fn practice_routes_round_trip_through_url_fragments() {
     for fragment in ["#practice", "#practice/cut", "#practice/cut/show"] {
         assert_eq!(beside_lesson(fragment).lesson_id(), Some("practice"));
     }
-    for fragment in ["#practice/cuts/1", "#practice/cut/-1", "#practice/cut/1/huge"] {
-        assert_eq!(parse(fragment), Route::Link(fragment.to_owned()));
+    for fragment in ["#practice/nope", "#practice/", "#practice/cut/-1", "#practice/cut/1/huge"] {
+        assert_eq!(parse(fragment), Route::Practice(None), "{fragment}");
     }
 }

@@ -79,6 +79,10 @@ impl Game {
                 (Phase::Continuation, ..) => say!("puzzle.fails-later"),
                 (Phase::Replay, ..) if !self.order_fits => say!("puzzle.nearest-breaks"),
                 (Phase::Replay, ..) => say!("puzzle.same-order"),
+                (_, Some(_), _) if self.duel.is_win_shared && self.duel.is_resumed => {
+                    say!("puzzle.shared-breaks-fix")
+                }
+                (Phase::Playing, None, Some(_)) if self.duel.is_win_shared => say!("puzzle.shared-found"),
                 _ if self.round() == Round::Patch => say!("duel.patch-broken"),
                 (_, Some(_), _) => say!("puzzle.cure-broken"),
                 (Phase::Playing, None, Some(_)) => say!("puzzle.found"),

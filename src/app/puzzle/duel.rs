@@ -85,6 +85,8 @@ pub(super) struct Duel {
     pub(super) own: Option<String>,
     /// Whether the current fix was restored from a URL. If so, the player earns no credit for the result.
     pub(super) is_resumed: bool,
+    /// Whether the first round's win is somebody else's, which the player has not repeated.
+    pub(super) is_win_shared: bool,
     pub(super) has_broken_patch: bool,
     pub(super) is_fixed: bool,
 }
@@ -108,6 +110,11 @@ impl Game {
             fix @ Some(_) if fix == self.spec.as_ref().and_then(|spec| spec.patch()) => Round::Patch,
             _ => Round::Fix,
         }
+    }
+
+    /// Marks the resumed game as somebody else's, so that the caption does not credit the player with its win.
+    pub fn set_shared(&mut self) {
+        self.duel.is_win_shared = true;
     }
 
     /// Returns whether the player has won round 2 in this game. A win restored from a URL does not count.

@@ -209,6 +209,9 @@ impl Step {
                 game = won;
             }
         }
+        if !moves.is_empty() && marks.best.is_none() {
+            game.set_shared();
+        }
         if game.won().is_some() && marks.best.is_some_and(|(is_helped, _)| is_helped) {
             game.set_helped();
         }

@@ -3,8 +3,11 @@
 
 use std::cell::RefCell;
 
+use lightcone_app::hand_in::derived_lessons;
 use lightcone_course::lesson::Lesson;
 use lightcone_course::lesson::syllabus::List;
+
+use crate::kit::words::say;
 
 /// A teacher's files for one report.
 #[derive(Clone, Default)]
@@ -57,6 +60,12 @@ pub(crate) fn text(id: &str) -> Option<String> {
 pub(crate) async fn load(id: &str) -> Result<Lesson, String> {
     match text(id) {
         Some(text) => super::read(&format!("{id}.md"), &text).await,
-        None => super::load(id).await,
+        None => match super::load(id).await {
+            // Neither the site nor this browser claims to have the file, so its download was only a guess.
+            Err(_) if !derived_lessons::is_built_in(id) && super::known(id).is_none() => {
+                Err(say!("own.file-missing", id))
+            }
+            loaded => loaded,
+        },
     }
 }

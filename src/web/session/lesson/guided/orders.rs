@@ -39,9 +39,7 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
     let claim = offer.invariant.map(|(claim, within)| {
         el("p").class("claim").text(&say!("orders.claim", claim, within = spaced(within)))
     });
-    let says = el("p")
-        .attrs(&[("role", "status"), ("tabindex", "-1")])
-        .text_by(move || result(search, is_exhaustive));
+    let says = el("p").attrs(&[("role", "status"), ("tabindex", "-1")]);
     let status = says.cast::<web_sys::HtmlElement>();
     let show = move || {
         // The button is about to be hidden.
@@ -56,6 +54,17 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
             matches!(state, State::Done(_, Searched::Counterexample { run, .. })
                 if model.shows_search_result() && run.tape == *model.engine().tape())
         })
+    });
+    let sentences = page.part(|model| screen::sentences(model).len());
+    let says = says.text_by(move || {
+        let (result, n) = (result(search, is_exhaustive), sentences.get());
+        let has_other_length = search.state.with(
+            |state| matches!(state, State::Done(_, Searched::Counterexample { turns, .. }) if *turns != n),
+        );
+        match n {
+            1.. if has_other_length && is_shown.get() => format!("{result} {}", say!("orders.summarised", n)),
+            _ => result,
+        }
     });
     let press = move || match search.state.get_untracked() {
         // A lesson about exhaustive search states the result before showing the run.
