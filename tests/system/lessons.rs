@@ -29,6 +29,7 @@ mod ink;
 mod laws;
 mod leads;
 mod leftovers;
+mod limits;
 mod links;
 mod morals;
 mod networks;

@@ -25,7 +25,7 @@ const QUESTION: &str =
     "lesson.said lesson.right lesson.right-answer lesson.about-yours lesson.with-yours first-try.";
 
 const GOAL: &str = "lesson.reached lesson.hint lesson.next-hint lesson.show-solution stage.lose stage.bring-back stage.is-lost \
-    stage.message stage.key-lose stage.key-bring-back stage.message-keys grade.goal-shown";
+    stage.message stage.key-lose stage.key-bring-back stage.message-keys grade.goal-shown network.too-late";
 
 const PROTOCOL_TASK: &str = "protocol-task. edits. set-task.violate set-task.block set-task.restore set-task.lesson-title \
     set-task.property";

@@ -67,7 +67,7 @@ fn tab_with_a_wrong_answer_neither_erases_nor_misses_the_correction_in_another_t
     let stored = progress("a+ answer 3 first 2");
     for here in ["a", "a! answer 1 first 1"] {
         let mut own = progress(here);
-        own.adopt_answer("l", "a", &stored);
+        own.adopt(&stored);
         assert_eq!(own, stored, "{here}");
     }
 }

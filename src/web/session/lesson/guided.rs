@@ -19,6 +19,7 @@ mod ladder;
 pub(crate) mod matrix;
 mod onward;
 mod orders;
+mod other_tabs;
 mod path;
 mod points;
 mod problem;
@@ -26,6 +27,7 @@ mod puzzle;
 mod recap;
 mod search_board;
 mod step;
+mod tab_to_next;
 pub(crate) mod task;
 pub(super) mod terms;
 
@@ -180,6 +182,8 @@ pub(crate) fn watch(page: Page) {
         }
     });
     store_attempts(page);
+    other_tabs::watch(page);
+    tab_to_next::watch(page);
     path::watch(page);
     routes::keep(page);
 }

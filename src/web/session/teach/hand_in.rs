@@ -92,7 +92,6 @@ pub(crate) fn watch(page: Page) {
         (evidence_key(lesson, step), model.guide().progress.evidence(lesson, step).to_owned())
     });
     challenges::watch(page);
-    adopt_answers_of_other_tabs(page);
     let mut last_key = None;
     follow(move || {
         let (key, evidence) = present.get();
@@ -124,22 +123,6 @@ fn stored_step(model: &Model) -> Progress {
 fn lacks_stored_point(model: &Model) -> bool {
     let (lesson, step) = (model.lesson_id(), model.guide().step_id());
     !model.guide().progress.has_point(lesson, step) && stored_step(model).has_point(lesson, step)
-}
-
-/// Installs an effect that tells this tab when another has answered the current question.
-fn adopt_answers_of_other_tabs(page: Page) {
-    let question = page
-        .part(|model| model.guide().asks().then(|| (model.lesson_id(), model.guide().step_id().to_owned())));
-    follow(move || {
-        storage::track_other_tabs();
-        let Some((lesson, step)) = question.get() else { return };
-        let (mut progress, stored) = page.read(|model| (model.guide().progress.clone(), stored_step(model)));
-        progress.adopt_answer(lesson, &step, &stored);
-        // Any change saves the session, which would run this effect in the other tab, and so on without end.
-        if page.read(|model| model.guide().progress != progress) {
-            untrack(|| page.change(|model| model.remember(progress)));
-        }
-    });
 }
 
 /// Saves a lesson's progress and the recorded solution (evidence) of one of its steps, which need not be the

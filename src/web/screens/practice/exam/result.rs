@@ -1,6 +1,7 @@
 //! The results of a graded exam: the score, the problem kinds to revise, each missed problem ready for
 //! correction, and the correct answers collapsed.
 
+use lightcone_analysis::practice::Kind;
 use lightcone_app::practice::credit::Credit;
 use lightcone_app::practice::exam::{Mark, Sitting};
 use lightcone_app::practice::{Address, Attempt, Feedback, entry_points};
@@ -91,7 +92,8 @@ fn folded(host: Host, address: Address, summary: El, attempt: Attempt) -> El {
 /// Builds the view of a graded problem, showing the solution if it was left blank. Correcting it here does
 /// not change the grade.
 fn marked(host: Host, address: Address, kind: Option<El>, mark: Mark, mut attempt: Attempt) -> El {
-    if mark == Mark::Blank {
+    // The drawing problem has only a few levels, and seeing a solution forfeits one for good.
+    if mark == Mark::Blank && address.kind != Kind::Construct {
         attempt.toggle(Feedback::Key);
     }
     let head = el("div").class("practice-head").maybe(kind).children([

@@ -23,6 +23,7 @@ const COUNT_ID: &str = "task-count";
 pub(crate) fn panels(page: Page) -> Vec<El> {
     let Some(brief) = page.read(protocol_task::brief) else { return Vec::new() };
     keep_attempt(page);
+    dom::when_focus_is_lost(|_, _| dom::by_id("step-heading"));
     let attempt = page.part(|model| protocol_task::attempt(model).unwrap_or_default());
     let goal = el("section")
         .class("task-goal")
