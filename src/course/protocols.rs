@@ -27,6 +27,7 @@ pub use self::aim::{Aim, unaffected_majority};
 pub use self::commands::Command;
 pub use self::cost::Cost;
 pub use self::drawing::of_drawing;
+pub use self::ending::{Outcome, record_past, record_until, rewound};
 pub use self::headings::{Heading, heading, headings};
 pub use self::lanes::{BandValue, Lanes, SnapshotRows, buffered, row_value};
 pub use self::parser::parse;

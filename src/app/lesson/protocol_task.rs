@@ -16,7 +16,7 @@ use lightcone_course::scenes::RunSpec;
 use lightcone_engine::sim::Act;
 use lightcone_words::say;
 
-pub use self::flow::{resume, save};
+pub use self::flow::{resume, resume_view, save, save_view};
 pub use self::panel::{ActionRow, Attempt, Brief, Standing, attempt, brief};
 use super::kinds::{Entry, Kind};
 use crate::lab::loaded;

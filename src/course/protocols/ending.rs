@@ -1,11 +1,11 @@
-//! Finds the time at which a run of a protocol has nothing more to show.
+//! Ends a run of a protocol when it has nothing more to show. The Lab and the grader both stop there.
 
 use std::sync::Arc;
 
 use lightcone_engine::base::{Duration, TrueTime};
-use lightcone_engine::sim::{Act, Engine};
+use lightcone_engine::sim::{Act, Ended, Engine, Position, Recording};
 
-use super::Protocol;
+use super::{Property, Protocol};
 use crate::scenes::drawing::Plan;
 use crate::scenes::{Evidence, RunSpec};
 
@@ -31,7 +31,55 @@ pub(super) struct Settling {
     pub watch_pause: Duration,
 }
 
+/// A run at the point where the Lab stops it.
+pub struct Outcome {
+    recording: Recording,
+    /// The final verdict on each property.
+    pub properties: Vec<Property>,
+    /// Whether the simulation stopped before the protocol had settled or missed its deadline.
+    pub(super) is_cut_short: bool,
+}
+
+impl Outcome {
+    /// Returns the engine in its final state.
+    pub fn engine(&self) -> &Engine {
+        self.recording.engine()
+    }
+}
+
+/// Simulates all the turns of `run` up to and including the time `end`.
+pub fn record_until(run: &RunSpec, end: TrueTime) -> Recording {
+    rewound(record_past(run, end), end)
+}
+
+/// Simulates `run` up to and including its first turn after `end`.
+pub fn record_past(run: &RunSpec, end: TrueTime) -> Recording {
+    let mut recording = Recording::with_tape(Arc::new(run.setup()), run.tape.clone());
+    while recording.engine().now() <= end && recording.step().is_ok() {}
+    recording
+}
+
+/// Returns `recording` after its last turn up to the time `end`, and after the actions that follow that turn.
+pub fn rewound(mut recording: Recording, end: TrueTime) -> Recording {
+    let engine = recording.engine();
+    let turn = (0..=engine.turns()).rfind(|turn| engine.trace().turn_at(*turn) <= end).unwrap_or(0);
+    let actions = engine.tape().actions().partition_point(|action| action.after_turn <= turn);
+    // Cannot fail, because the run has been at this position.
+    let _ = recording.seek(Position { turn, actions });
+    recording
+}
+
 impl Protocol {
+    /// Simulates `run` to its [end](Self::end), and evaluates the properties there.
+    pub fn outcome(&self, run: &RunSpec) -> Outcome {
+        let end = self.end(run);
+        let recording = record_until(run, end);
+        let engine = recording.engine();
+        let has_failed = engine.halt().is_some() || engine.ended().is_some_and(|ended| !ended.is_over());
+        let is_cut_short = has_failed || end >= engine.setup().horizon;
+        Outcome { properties: self.properties(run, engine, true), is_cut_short, recording }
+    }
+
     /// Returns the time within which the protocol must settle, or `None` if its run ends by itself.
     pub const fn deadline(&self) -> Option<Duration> {
         match &self.ending {
@@ -49,6 +97,7 @@ impl Protocol {
         };
         let mut engine = Engine::with_tape(Arc::new(run.setup()), run.tape.clone(), true);
         let (earliest, deadline) = settling.replay_actions(run, &mut engine);
+        let deadline = deadline.min(engine.setup().horizon);
         while engine.halt().is_none() {
             let settled = (!self.is_pending(run, &engine)).then(|| self.last_arrival(&engine).max(earliest));
             let end = settled.map_or(deadline, |settled| settled.min(deadline));
@@ -76,15 +125,21 @@ impl Protocol {
 }
 
 impl Settling {
-    /// Returns the time of the deadline as the axis shows it, truncated to three significant digits.
-    pub(super) fn shown_deadline(&self, run: &RunSpec) -> TrueTime {
-        let mut engine = Engine::with_tape(Arc::new(run.setup()), run.tape.clone(), true);
-        let (_, TrueTime(nanos)) = self.replay_actions(run, &mut engine);
-        let unit = 10_u64.pow(nanos.max(1).ilog10().saturating_sub(2));
-        TrueTime(nanos / unit * unit)
+    /// Returns the deadline of `run` if nothing more can happen in `engine` before it. The time is truncated to three
+    /// significant digits, as on the axis. A simulation that stops earlier has not missed its deadline.
+    pub(super) fn missed_deadline(&self, run: &RunSpec, engine: &Engine) -> Option<TrueTime> {
+        let mut replay = Engine::with_tape(Arc::new(run.setup()), run.tape.clone(), true);
+        let (_, deadline) = self.replay_actions(run, &mut replay);
+        let has_passed = match engine.clone().step() {
+            Ok(next) => next.at > deadline,
+            Err(ended) => matches!(ended, Ended::Idle | Ended::Horizon),
+        };
+        let unit = 10_u64.pow(deadline.0.max(1).ilog10().saturating_sub(2));
+        (has_passed && deadline <= engine.setup().horizon).then_some(TrueTime(deadline.0 / unit * unit))
     }
 
-    /// Advances `engine` to the user's last action, and returns the earliest and the latest end of the run.
+    /// Advances `engine` until the user's last action has taken effect, and returns the run's earliest end and its
+    /// deadline.
     fn replay_actions(&self, run: &RunSpec, engine: &mut Engine) -> (TrueTime, TrueTime) {
         let actions = run.tape.actions();
         let last = actions.iter().rposition(|it| !matches!(it.act, Act::Idle(_) | Act::Wait(_)));
@@ -99,6 +154,11 @@ impl Settling {
                 earliest = earliest.max(engine.now() + self.watch_pause);
             }
         }
-        (earliest, (engine.now() + self.deadline).max(earliest).min(engine.setup().horizon))
+        let deadline = engine.now() + self.deadline;
+        // A postponed repair has no turn of its own. It belongs to the next one, however late that is.
+        while engine.has_postponed_act() && engine.step().is_ok() {
+            earliest = earliest.max(engine.now());
+        }
+        (earliest, deadline.max(earliest))
     }
 }

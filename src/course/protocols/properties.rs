@@ -166,24 +166,27 @@ impl Protocol {
     }
 
     /// Evaluates the properties in the engine's current state. `is_over` says whether the moment on screen is
-    /// at or after [`Self::end`], when anything that is still pending has missed the deadline.
+    /// at or after [`Self::end`]. A pending property then fails, but only if the run has reached its deadline.
     pub fn properties(&self, run: &RunSpec, engine: &Engine, is_over: bool) -> Vec<Property> {
         let evidence = Evidence::new(engine, run, is_over && matches!(self.ending, Ending::RunsOut(_)));
-        let evaluate = |spec: &PropertySpec| {
-            let state = spec.outcome(&evidence);
-            let is_overdue = is_over && engine.halt().is_none();
+        let states = Vec::from_iter(self.properties.iter().map(|spec| spec.outcome(&evidence)));
+        let is_waiting = is_over && engine.halt().is_none() && states.iter().any(PropertyState::is_open);
+        let (is_overdue, missed) = match &self.ending {
+            Ending::Settles(settling) if is_waiting => {
+                let missed = settling.missed_deadline(run, engine);
+                (missed.is_some(), missed)
+            }
+            _ => (is_waiting, None),
+        };
+        let evaluate = |(spec, state): (&PropertySpec, PropertyState)| {
             let is_blocked = is_overdue && matches!(state, PropertyState::Pending(..));
             let (verdict, detail, nodes) = match state {
                 PropertyState::Holds => (Verdict::Holds, String::new(), Vec::new()),
                 PropertyState::Unknown(detail) => (Verdict::Undecided, detail, Vec::new()),
                 PropertyState::Pending(detail, nodes) | PropertyState::Wrong(detail, nodes)
-                    if is_overdue && let Ending::Settles(settling) = &self.ending =>
+                    if let Some(deadline) = missed =>
                 {
-                    (
-                        Verdict::Broken(None),
-                        say!("property.deadline", detail, deadline = settling.shown_deadline(run)),
-                        nodes,
-                    )
+                    (Verdict::Broken(None), say!("property.deadline", detail, deadline), nodes)
                 }
                 PropertyState::Pending(detail, nodes) | PropertyState::Wrong(detail, nodes) => {
                     (Verdict::Undecided, detail, nodes)
@@ -201,7 +204,7 @@ impl Protocol {
                 nodes,
             }
         };
-        let mut all = Vec::from_iter(self.properties.iter().map(evaluate));
+        let mut all = Vec::from_iter(self.properties.iter().zip(states).map(evaluate));
         for (index, spec) in self.properties.iter().enumerate() {
             if all[index].is_violated() {
                 let mut defended =

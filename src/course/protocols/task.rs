@@ -1,18 +1,18 @@
 //! A task on a protocol: violate, block or restore one of its properties with a limited number of faults.
 //!
-//! The page and the grader both judge a run with [`ProtocolTask::faults`] and [`ProtocolTask::goal`].
+//! The page and the grader both judge a run with [`ProtocolTask::faults`] and [`ProtocolTask::judge`].
 
 mod faults;
 mod given;
 
 use std::sync::Arc;
 
-use lightcone_engine::sim::Act;
+use lightcone_engine::sim::{Act, Ended};
 use lightcone_words::translate;
 
 pub use self::faults::{Breach, Faults, MAX_ACTIONS, Role};
-use super::{Property, Protocol};
-use crate::lesson::{Fact, Reached, Until};
+use super::{Outcome, Property, Protocol};
+use crate::lesson::Fact;
 use crate::scenes::{Evidence, RunSpec, Verdict};
 
 /// A goal that the learner meets by adding faults to a protocol's run, or by changing its settings.
@@ -126,18 +126,10 @@ pub enum GoalState {
     Missed,
     /// The property has the right verdict, but the fact with this index in [`ProtocolTask::facts`] is false.
     Incomplete(usize),
-    /// The verdict is right only because the simulation stopped before the protocol had had its time.
+    /// The simulation stopped before the protocol had had its time.
     CutShort,
     /// The property is restored, but another one now fails. This is its translated name.
     Harmed(&'static str),
-}
-
-/// A run at the point where the Lab stops it.
-pub(crate) struct Ended {
-    pub reached: Reached,
-    pub properties: Vec<Property>,
-    /// Whether the simulation stopped before the protocol had settled or missed its deadline.
-    is_cut_short: bool,
 }
 
 impl ProtocolTask {
@@ -181,30 +173,39 @@ impl ProtocolTask {
         faults.breach.is_none() && faults.count() <= self.target
     }
 
-    /// Compares the Lab's verdict at the end of `run` with the objective.
+    /// Ends `run` where the Lab does, and compares the verdict there with the objective.
+    pub fn judge(&self, run: &RunSpec) -> (GoalState, Outcome) {
+        let outcome = self.protocol.outcome(run);
+        (self.compare(run, &outcome), outcome)
+    }
+
+    /// Like [`Self::judge`], but without the final state.
     pub fn goal(&self, run: &RunSpec) -> GoalState {
-        let Some(Ended { reached, properties, is_cut_short }) = self.ended(run) else {
-            return GoalState::Missed;
-        };
+        self.judge(run).0
+    }
+
+    fn compare(&self, run: &RunSpec, outcome: &Outcome) -> GoalState {
+        let properties = &outcome.properties;
         let Some(own) = properties.iter().find(|it| it.id == self.property) else { return GoalState::Missed };
         let has_verdict = match self.objective {
             Objective::Violate => own.is_violated(),
             Objective::Block => own.is_blocked,
             Objective::Restore => own.verdict == Verdict::Holds,
         };
-        if !has_verdict {
+        if !has_verdict && !(outcome.is_cut_short && own.verdict == Verdict::Undecided) {
             return GoalState::Missed;
         }
         // A violating event is final. Every other verdict depends on what did not happen in time.
-        if is_cut_short && !matches!(own.verdict, Verdict::Broken(Some(_))) {
+        if outcome.is_cut_short && !matches!(own.verdict, Verdict::Broken(Some(_))) {
             return GoalState::CutShort;
         }
-        let evidence = Evidence::new(&reached.engine, run, reached.is_over);
+        let engine = outcome.engine();
+        let evidence = Evidence::new(engine, run, engine.ended().is_some_and(Ended::is_over));
         if let Some(index) = self.facts.iter().position(|fact| !fact.is_shown(&evidence)) {
             return GoalState::Incomplete(index);
         }
         if self.objective == Objective::Restore {
-            let before = self.ended(&self.start).map(|it| it.properties).unwrap_or_default();
+            let before = self.protocol.outcome(&self.start).properties;
             let is_new = |(now, before): &(&Property, Property)| {
                 matches!(now.verdict, Verdict::Broken(_)) && before.verdict == Verdict::Holds
             };
@@ -218,14 +219,5 @@ impl ProtocolTask {
     /// Returns whether `run` earns the task's point.
     pub fn is_solved_by(&self, run: &RunSpec) -> bool {
         self.allows(run) && self.goal(run) == GoalState::Met
-    }
-
-    /// Simulates `run` as far as the Lab does.
-    pub(crate) fn ended(&self, run: &RunSpec) -> Option<Ended> {
-        let end = self.protocol.end(run);
-        let reached = Until::Time(end).reach(run)?;
-        let engine = &reached.engine;
-        let is_cut_short = end >= engine.setup().horizon || engine.halt().is_some();
-        Some(Ended { properties: self.protocol.properties(run, engine, true), is_cut_short, reached })
     }
 }

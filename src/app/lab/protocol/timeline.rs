@@ -4,14 +4,14 @@
 
 use std::sync::Arc;
 
-use lightcone_course::protocols::Protocol;
+use lightcone_course::protocols::{Protocol, record_past, rewound};
 use lightcone_course::scenes::RunSpec;
 use lightcone_diagram::is_left_out;
 use lightcone_engine::base::TrueTime;
-use lightcone_engine::sim::{Act, EventKind, Position, Recording, Trace};
+use lightcone_engine::sim::{Act, EventKind, Position, Trace};
 
 use super::verdict::Climax;
-use crate::session::{after_turn, record};
+use crate::session::record;
 
 /// The times of a run's turns, and which of them change the picture.
 pub(super) struct Timeline {
@@ -26,26 +26,6 @@ pub(super) struct Timeline {
     times: Vec<TrueTime>,
     /// The numbers of the turns with an action, or with an event that is shown by default, in order.
     visible: Vec<u64>,
-}
-
-/// Simulates all the turns of `run` up to and including the time `end`.
-pub(crate) fn record_until(run: &RunSpec, end: TrueTime) -> Recording {
-    rewound(record_past(run, end), end)
-}
-
-/// Simulates `run` up to and including its first turn after `end`.
-fn record_past(run: &RunSpec, end: TrueTime) -> Recording {
-    let mut recording = record(run);
-    while recording.engine().now() <= end && recording.step().is_ok() {}
-    recording
-}
-
-fn rewound(mut recording: Recording, end: TrueTime) -> Recording {
-    let engine = recording.engine();
-    let last = (0..=engine.turns()).rfind(|turn| engine.trace().turn_at(*turn) <= end).unwrap_or(0);
-    // Cannot fail, because the run has been at this position.
-    let _ = recording.seek(Position { turn: last, ..after_turn(engine, last + 1) });
-    recording
 }
 
 impl Timeline {

@@ -8,9 +8,10 @@ use lightcone_course::scenes::{Evidence, RunSpec};
 
 use super::{Attempt, OpenTask, current, guard, open, panel};
 use crate::hand_in::evidence::{self, RUN};
-use crate::lab::{effect, protocol, undo};
+use crate::lab::{address, effect, protocol, undo};
 use crate::lesson::credit;
-use crate::{Model, Selection};
+use crate::route::Route;
+use crate::{Link, Model, Selection};
 
 /// Opens the current step's task with the learner's recorded solution, or else with the given run.
 pub(super) fn enter(model: &mut Model) {
@@ -45,6 +46,28 @@ pub fn resume(model: &mut Model, saved: &str) {
     }
 }
 
+/// Serialises the step and the view on screen for [`resume_view`].
+pub fn save_view(model: &Model) -> Option<String> {
+    Some(address::with_link(model)?.to_fragment())
+}
+
+/// Shows the step and the view that [`save_view`] serialised. Does nothing unless they belong to the open task's run.
+pub fn resume_view(model: &mut Model, saved: &str) {
+    let Some(route) = Route::protocol_in(saved) else { return };
+    let Some(Ok(link)) = route.link().map(|link| Link::parse(&link)) else { return };
+    if open(model).is_none()
+        || link.spec.tape != model.spec().tape
+        || save_view(model).as_deref() == Some(saved)
+    {
+        return;
+    }
+    model.view = link.view;
+    model.seek(link.position);
+    address::show_time(model, route.time);
+    model.sync_compared_runs();
+    address::show_panels(model, &route);
+}
+
 fn goal(model: &Model) -> Option<&ShownRun> {
     model.guide().present()?.run.as_ref()
 }
@@ -77,8 +100,7 @@ pub(super) fn judge(model: &mut Model) {
         model.status = guard::explain(&task, breach);
         return effect::record_status(model);
     }
-    let state = task.goal(&run);
-    let end = protocol::record_until(&run, task.protocol.end(&run));
+    let (state, end) = task.judge(&run);
     if state == GoalState::Met && faults.count() <= task.target {
         record(model, &run);
         model.lesson.fill_texts(&Evidence::new(end.engine(), &run, true));

@@ -23,9 +23,7 @@ impl Check<'_> {
         if let Some(why) = why_unsolved(task, solution, self.source) {
             return self.error(self.source.line("solved by"), why);
         }
-        if let Some(reached) = task.ended(solution).map(|it| it.reached) {
-            self.answer(&Evidence::new(&reached.engine, solution, reached.is_over));
-        }
+        self.answer(&Evidence::new(task.protocol.outcome(solution).engine(), solution, true));
     }
 }
 
@@ -38,10 +36,11 @@ fn why_unsolved(task: &ProtocolTask, solution: &RunSpec, source: &StepSource) ->
     if count > target {
         return Some(format!("this has {count} faults, but the target is {target}; write `at most {count}`"));
     }
-    let why = match task.goal(solution) {
+    let (state, outcome) = task.judge(solution);
+    let why = match state {
         GoalState::Met => return None,
         GoalState::Missed => {
-            let verdict = match task.ended(solution)?.properties.iter().find(|it| it.id == task.property) {
+            let verdict = match outcome.properties.iter().find(|it| it.id == task.property) {
                 Some(own) if own.is_blocked => "is blocked",
                 Some(own) if own.is_violated() => "breaks",
                 Some(own) if own.verdict == Verdict::Holds => "holds",

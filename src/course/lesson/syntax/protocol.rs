@@ -10,10 +10,10 @@ use super::block::{BlockError, Line, list};
 use super::expressions::Reader;
 use super::suggestions::{self, Candidate};
 use super::{acts, settings};
+use crate::lesson::Names;
 use crate::lesson::sanitize::{inline, marked};
-use crate::lesson::{Names, Until};
 use crate::protocols::task::{FaultKind, MAX_ACTIONS, Objective, ProtocolTask};
-use crate::protocols::{self, Protocol, Setting};
+use crate::protocols::{self, Protocol, Setting, record_until};
 use crate::scenes::{RunSpec, sandbox};
 
 /// The keys, of which the first three may appear only once.
@@ -176,8 +176,7 @@ fn run(protocol: &Protocol, lines: &[Line<'_>], keys: &[&str]) -> Result<RunSpec
     match acts::add(&mut run, &actions) {
         Ok(()) => Ok(run),
         Err((place, why)) if why.ends_with(acts::NOTHING_SENT) => {
-            let reached = Until::Time(protocol.end(&run)).reach(&run);
-            let labels = reached.map(|it| Names::of(&run).sent_labels(&it.engine)).unwrap_or_default();
+            let labels = Names::of(&run).sent_labels(record_until(&run, protocol.end(&run)).engine());
             Err((place, format!("{why}; the run's messages are {labels}")))
         }
         Err(mistake) => Err(mistake),

@@ -315,6 +315,12 @@ impl Engine {
         self.trace.end_span(barrier.span, self.state.now);
     }
 
+    /// Returns whether a repair is still waiting for its fault to last the minimum duration.
+    #[doc(hidden)]
+    pub fn has_postponed_act(&self) -> bool {
+        self.state.queue.iter().any(|(.., pending)| matches!(pending, Pending::Later(_)))
+    }
+
     /// Postpones `act` until the outage, cut or partition that began at `since` has lasted its minimum
     /// duration. Returns `false`, and does nothing, if it has already lasted that long.
     fn defer_if_too_soon(&mut self, since: TrueTime, act: &Act, by: &'static str) -> bool {
