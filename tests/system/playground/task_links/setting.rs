@@ -126,6 +126,28 @@ fn task_with_too_many_given_faults_for_an_id_is_still_a_file_with_the_teachers_q
 }
 
 #[test]
+fn hand_in_that_names_too_many_tasks_is_refused_unless_the_course_lists_them() {
+    let mut task = first_draft(&in_scenario("lease", "fencing")).task;
+    let ids = Vec::from_iter((1..=51).map(|target| {
+        task.target = target;
+        task.id().expect("an ID")
+    }));
+    let folder = format!("{}/too-many-tasks", env!("CARGO_TARGET_TMPDIR"));
+    let (file, course) = (format!("{folder}/ada.hand-in.txt"), format!("{folder}/course"));
+    std::fs::create_dir_all(&course).expect("a folder");
+    std::fs::write(format!("{course}/course.txt"), &ids[0]).expect("a file");
+    let editions = String::from_iter(ids.iter().map(|id| format!("edition {id} 0\n")));
+    std::fs::write(&file, format!("lightcone-hand-in 4\nname Ada\ncourse Week\n{editions}end\n"))
+        .expect("a file");
+    for (options, is_refused) in [(&[][..], true), (&["--lessons", &course], false)] {
+        let (mut out, mut err) = (Vec::new(), Vec::new());
+        lightcone_cli::answer(&[], [&["lightcone", "grade", &file], options].concat(), &mut out, &mut err);
+        let text = String::from_utf8([out, err].concat()).expect("UTF-8");
+        assert_eq!(text.contains("names more than 50 Lab tasks"), is_refused, "{text}");
+    }
+}
+
+#[test]
 fn mistyped_or_truncated_id_is_reported_and_never_opens_another_task() {
     let id = first_draft(&in_scenario("lease", "fencing")).task.id().expect("an ID");
     assert!(derived_lessons::is_built_in(&id));
