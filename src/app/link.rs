@@ -9,6 +9,7 @@
 
 mod dial_value;
 pub(crate) mod former_defaults;
+mod punctuation;
 mod runs;
 mod tail;
 pub(crate) mod text;
@@ -22,6 +23,7 @@ use serde::{Deserialize, Serialize};
 
 use self::dial_value::{DialValue, LinkSettings, Named};
 pub(crate) use self::former_defaults::apply_first_defaults;
+pub use self::punctuation::without_punctuation;
 pub(crate) use self::tail::{pack_with_view, unpack_with_view};
 use crate::FORMAT;
 use crate::view::{Axis, Selection, Sight, View, ViewAs};
@@ -81,6 +83,9 @@ pub enum BadLink {
 impl fmt::Display for BadLink {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::Unknown(start) if start == "task" || start.starts_with(crate::task_link::PREFIX) => {
+                write!(f, "{}.", say!("set-task.damaged"))
+            }
             Self::Unknown(start) => {
                 let (start, prefix) = (format!("{start:?}"), format!("{PREFIX:?}"));
                 write!(f, "{} {}", say!("link.unknown", start, prefix), say!("link.copy-the-whole-address"))
@@ -107,7 +112,7 @@ impl Link {
     /// # Errors
     /// Fails if `text` is not a link, or describes an invalid run or view.
     pub fn parse(text: &str) -> Result<Self, BadLink> {
-        let text = text.trim();
+        let text = without_punctuation(text.trim());
         if text.len() > MAX_LENGTH {
             return Err(BadLink::TooLong(text.len()));
         }

@@ -7,6 +7,9 @@ mod code;
 pub mod draft;
 mod spec;
 
+use lightcone_course::protocols;
+use lightcone_words::say;
+
 pub use self::built_in::{BUILT_IN, built_in_id, missed_condition};
 pub use self::spec::TaskSpec;
 
@@ -22,6 +25,11 @@ pub fn is_task(id: &str) -> bool {
     id.starts_with(PREFIX) && (BUILT_IN.contains(&id) || code::without_checksum(id).is_some())
 }
 
+/// Returns a name for the task `id` without loading it, or `None` if `id` is not a task.
+pub fn name(id: &str) -> Option<&'static str> {
+    is_task(id).then(|| built_in::goal(id).unwrap_or_else(|| say!("next.task")))
+}
+
 /// Generates the lesson text of the task `id`. In the page, the interpreter must have admitted the protocol's program.
 ///
 /// # Errors
@@ -35,5 +43,6 @@ pub fn text(id: &str) -> Result<String, String> {
 
 /// Returns whether `id` begins like the ID of a task, but is not one. It may still be the ID of a teacher's file.
 pub fn is_damaged(id: &str) -> bool {
-    code::protocol_of(id).is_some() && !is_task(id)
+    let is_cut_in_name = |rest: &str| protocols::headings().iter().any(|it| it.id.starts_with(rest));
+    !is_task(id) && (code::protocol_of(id).is_some() || id.strip_prefix(PREFIX).is_some_and(is_cut_in_name))
 }

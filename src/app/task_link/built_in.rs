@@ -34,7 +34,7 @@ pub(super) fn text(id: &str) -> Option<String> {
     let (_, rest) = RUN_BLOCKS.split_once(&format!("\n[{id}]\n"))?;
     let lines = rest.split("\n\n").next()?.trim_end();
     let heading = protocols::heading(code::protocol_of(id)?)?;
-    let [goal, text, hint, explanation] = texts(heading.id)?;
+    let (goal, [text, hint, explanation]) = (goal(id)?, texts(heading.id)?);
     let title = say!("set-task.lesson-title", protocol = translate(heading.title), goal);
     Some(format!("{}\n{explanation}\n", spec::lesson(&title, goal, text, &format!("{lines}\nhint: {hint}"))))
 }
@@ -59,81 +59,82 @@ pub fn missed_condition(id: &str, fact: usize) -> Option<&'static str> {
     })
 }
 
-/// Returns the heading, the text, the hint and the explanation of a protocol's task.
-fn texts(protocol: &str) -> Option<[&'static str; 4]> {
+/// Returns the heading of the built-in task `id`, if there is one.
+pub(super) fn goal(id: &str) -> Option<&'static str> {
+    let goals: [_; BUILT_IN.len()] = [
+        say!("built-in-task.request-retry"),
+        say!("built-in-task.failover"),
+        say!("built-in-task.ntp"),
+        say!("built-in-task.causal-broadcast"),
+        say!("built-in-task.gossip"),
+        say!("built-in-task.snapshot"),
+        say!("built-in-task.lease"),
+        say!("built-in-task.quorum-store"),
+        say!("built-in-task.crdt"),
+        say!("built-in-task.two-phase-commit"),
+        say!("built-in-task.paxos"),
+        say!("built-in-task.raft"),
+    ];
+    Some(goals[BUILT_IN.iter().position(|it| *it == id)?])
+}
+
+/// Returns the text, the hint and the explanation of a protocol's task.
+fn texts(protocol: &str) -> Option<[&'static str; 3]> {
     Some(match protocol {
         "request-retry" => [
-            say!("built-in-task.request-retry"),
             say!("built-in-task.request-retry.text"),
             say!("built-in-task.request-retry.hint"),
             say!("built-in-task.request-retry.why"),
         ],
         "failover" => [
-            say!("built-in-task.failover"),
             say!("built-in-task.failover.text"),
             say!("built-in-task.failover.hint"),
             say!("built-in-task.failover.why"),
         ],
-        "ntp" => [
-            say!("built-in-task.ntp"),
-            say!("built-in-task.ntp.text"),
-            say!("built-in-task.ntp.hint"),
-            say!("built-in-task.ntp.why"),
-        ],
+        "ntp" => {
+            [say!("built-in-task.ntp.text"), say!("built-in-task.ntp.hint"), say!("built-in-task.ntp.why")]
+        }
         "causal-broadcast" => [
-            say!("built-in-task.causal-broadcast"),
             say!("built-in-task.causal-broadcast.text"),
             say!("built-in-task.causal-broadcast.hint"),
             say!("built-in-task.causal-broadcast.why"),
         ],
         "gossip" => [
-            say!("built-in-task.gossip"),
             say!("built-in-task.gossip.text"),
             say!("built-in-task.gossip.hint"),
             say!("built-in-task.gossip.why"),
         ],
         "snapshot" => [
-            say!("built-in-task.snapshot"),
             say!("built-in-task.snapshot.text"),
             say!("built-in-task.snapshot.hint"),
             say!("built-in-task.snapshot.why"),
         ],
         "lease" => [
-            say!("built-in-task.lease"),
             say!("built-in-task.lease.text"),
             say!("built-in-task.lease.hint"),
             say!("built-in-task.lease.why"),
         ],
         "quorum-store" => [
-            say!("built-in-task.quorum-store"),
             say!("built-in-task.quorum-store.text"),
             say!("built-in-task.quorum-store.hint"),
             say!("built-in-task.quorum-store.why"),
         ],
-        "crdt" => [
-            say!("built-in-task.crdt"),
-            say!("built-in-task.crdt.text"),
-            say!("built-in-task.crdt.hint"),
-            say!("built-in-task.crdt.why"),
-        ],
+        "crdt" => {
+            [say!("built-in-task.crdt.text"), say!("built-in-task.crdt.hint"), say!("built-in-task.crdt.why")]
+        }
         "two-phase-commit" => [
-            say!("built-in-task.two-phase-commit"),
             say!("built-in-task.two-phase-commit.text"),
             say!("built-in-task.two-phase-commit.hint"),
             say!("built-in-task.two-phase-commit.why"),
         ],
         "paxos" => [
-            say!("built-in-task.paxos"),
             say!("built-in-task.paxos.text"),
             say!("built-in-task.paxos.hint"),
             say!("built-in-task.paxos.why"),
         ],
-        "raft" => [
-            say!("built-in-task.raft"),
-            say!("built-in-task.raft.text"),
-            say!("built-in-task.raft.hint"),
-            say!("built-in-task.raft.why"),
-        ],
+        "raft" => {
+            [say!("built-in-task.raft.text"), say!("built-in-task.raft.hint"), say!("built-in-task.raft.why")]
+        }
         _ => return None,
     })
 }

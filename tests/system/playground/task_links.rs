@@ -1,6 +1,8 @@
 //! Tests of the tasks that need no file: the built-in ones, *Set as task*, and the IDs that it gives.
 
+mod agreement;
 mod built_in;
+mod opening;
 mod recorded;
 mod setting;
 

@@ -74,8 +74,8 @@ pub fn brief(model: &Model) -> Option<Brief> {
     let name = task.property_name();
     let heading = plain(&step.text.heading);
     let goal = match task.objective {
-        // Only the author can put further conditions into words.
-        _ if !task.facts.is_empty() => heading.clone(),
+        // Only the author can put further conditions into words, and a built-in task keeps the name that lists give it.
+        _ if !task.facts.is_empty() || task_link::BUILT_IN.contains(&model.lesson_id()) => heading.clone(),
         Objective::Violate => say!("protocol-task.violate", name),
         Objective::Block => say!("protocol-task.block", name),
         Objective::Restore => say!("protocol-task.restore", name),

@@ -1,0 +1,28 @@
+//! Removes the punctuation that is copied along with an address at the end of a sentence.
+
+use super::is_version;
+
+/// The characters that can follow an address in a text. Only a title that was typed by hand can end with one.
+const MARKS: &str = ".,;:!?)]}>*'\" \u{a0}…’”»。、，）」";
+
+/// Returns an address or its fragment without trailing punctuation, which a browser may have percent-encoded.
+pub fn without_punctuation(address: &str) -> &str {
+    let mut rest = address;
+    while let Some(shorter) = without_mark(rest) {
+        rest = shorter;
+    }
+    let last = rest.rsplit(['/', '#']).next().unwrap_or_default();
+    let ends_in_title = rest.contains("/title") && rest.contains("home/") && last != "show";
+    // The colon of a link that was cut off after `v2:` belongs to it.
+    if ends_in_title || is_version(last) { address } else { rest }
+}
+
+fn without_mark(text: &str) -> Option<&str> {
+    let is_mark = |it: char| MARKS.contains(it);
+    // The marks take one to three bytes, and each byte is encoded as three characters.
+    let encoded = [3, 6, 9].into_iter().find_map(|length| {
+        let (start, end) = text.split_at_checked(text.len().checked_sub(length)?)?;
+        crate::route::decoded(end).parse().is_ok_and(is_mark).then_some(start)
+    });
+    encoded.or_else(|| text.strip_suffix(is_mark))
+}
