@@ -1,18 +1,20 @@
 //! The panel of a step that runs a protocol. It takes the place of the Lab's switches.
 
+mod unfinished;
+
 use lightcone_app::lab::protocol::edits::{self, Edit};
 use lightcone_app::lab::settings;
 use lightcone_app::protocol_task::{self, ActionRow, Standing};
-use lightcone_app::{Model, screen};
+use lightcone_app::screen;
 
 use super::recap::finish::hand_in_button;
-use super::{attempt_key, bar, onward, terms};
+use super::{bar, onward, terms};
 use crate::kit::double_tap::once;
-use crate::kit::el::{El, button, el, follow};
+use crate::kit::el::{El, button, el};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::kit::{dom, scorm, storage};
+use crate::kit::{dom, scorm};
 use crate::session::lab::switches;
 use crate::session::page::Page;
 
@@ -22,7 +24,7 @@ const COUNT_ID: &str = "task-count";
 /// Builds the goal, which is always in sight, and the panel with the step's text and the learner's faults.
 pub(crate) fn panels(page: Page) -> Vec<El> {
     let Some(brief) = page.read(protocol_task::brief) else { return Vec::new() };
-    keep_attempt(page);
+    let versions = unfinished::keep(page);
     let attempt = page.part(|model| protocol_task::attempt(model).unwrap_or_default());
     let goal = el("section")
         .class("task-goal")
@@ -42,6 +44,7 @@ pub(crate) fn panels(page: Page) -> Vec<El> {
         .class("task-body")
         .shows(move || Vec::from_iter(prose(feedback.get())))
         .child(el("ul").class("task-actions").attr("aria-label", say!("protocol-task.actions")).shows(rows))
+        .shows(versions)
         .maybe(brief.heading.map(|html| el("h3").html(&html)))
         .maybe(prose(brief.text))
         .child(el("p").class("task-rules").text(&brief.rules))
@@ -50,31 +53,6 @@ pub(crate) fn panels(page: Page) -> Vec<El> {
         .maybe(page.is_embedded.then(|| bar::full_page_link(page)));
     let panel = el("section").class("task-panel").attr("aria-label", say!("protocol-task.title"));
     vec![goal, terms::with_tooltip(panel).child(body).shows(navigation(page))]
-}
-
-/// Restores this tab's unfinished work, and then stores each change to it.
-fn keep_attempt(page: Page) {
-    let key = page.read(attempt_key);
-    let (saved, is_restored) = (storage::setting(&key).unwrap_or_default(), RwSignal::new(false));
-    let is_own = move |model: &Model| attempt_key(model) == key;
-    let is_still_own = is_own.clone();
-    // The model cannot change while a view is being built.
-    queue_microtask(move || {
-        if page.read(is_still_own) {
-            page.change(|model| protocol_task::resume(model, &saved));
-            is_restored.try_set(true);
-        }
-    });
-    let revision = page.part(Model::revision);
-    follow(move || {
-        revision.with(|_| ());
-        if is_restored.get()
-            && page.read(&is_own)
-            && let Some(text) = page.read(protocol_task::save)
-        {
-            storage::set_setting(&page.read(attempt_key), &text);
-        }
-    });
 }
 
 /// Builds the verdict on the run and, once the point is earned, the way to hand it in.
