@@ -303,6 +303,18 @@ test("a wrong answer does not complete the course, and review mode warns, saves 
   assert.deepEqual(result(await restored(profile, wrong)), ["completed", "100"]);
 });
 
+test("an unfinished task resumes in the same browser", async () => {
+  const [profile, launchPage] = [await newProfile(), homework("task", "task-paxos-oslo")];
+  const first = await attend(profile, "ada", undefined, launchPage);
+  await first.course.evaluate(() => (location.hash = "#task-paxos-oslo"));
+  await first.course.getByRole("button", { name: /^“Accept .* from Ann to Vega/ }).and(first.course.locator(".of-message")).first().press("Enter");
+  await first.course.getByRole("menuitem", { name: "Lose" }).click();
+  await first.course.getByText("Faults: 1, target 2").waitFor();
+  const second = await attend(profile, "ada", await first.leave(), launchPage);
+  await second.course.getByText("Faults: 1, target 2").waitFor();
+  assert.deepEqual(await second.notices(), []);
+});
+
 test("a reload of the course's frame keeps the session's work", async () => {
   const session = await attend(await newProfile(), "ada", AT_QUESTION, WEEK_1);
   await answer(session.course, "Not at all");

@@ -55,6 +55,37 @@ pageTest("a task's faults survive a reload, and its solution is handed in and gr
   assert.match((await saved(button(page, "Save the gradebook"))).text, /"Ada",100\.00,/);
 });
 
+pageTest("unfinished work survives its tab, and two tabs keep both attempts", { ...LAPTOP, hash: `#${TASK}).` }, async ({ page, another }) => {
+  const counted = (tab, n) => tab.getByText(`Faults: ${n}, target 2`).waitFor();
+  const lose = async (tab, name) => {
+    await tab.getByRole("button", { name }).and(tab.locator(".of-message")).first().press("Enter");
+    await tab.getByRole("menuitem", { name: "Lose" }).click();
+  };
+  const newTab = () => another(LAPTOP);
+  await counted(page, 0);
+  const closed = await newTab();
+  await lose(closed, /^“Accept .* from Ann to Vega/);
+  await counted(closed, 1);
+  await closed.close();
+  const reopened = await newTab();
+  await counted(reopened, 1);
+  await reopened.close();
+
+  await lose(page, /^“Accept .* from Ann to Lyra/);
+  await button(page, /^Remove: Lose .* Lyra$/).waitFor();
+  for (const receiver of ["Vega", "Lyra"]) {
+    await button(page, "Other versions").click();
+    await page.getByRole("menuitem").first().click();
+    await button(page, new RegExp(`^Remove: Lose .* ${receiver}$`)).waitFor();
+  }
+
+  const timestamps = page.getByRole("combobox", { name: /Timestamps/ });
+  await timestamps.selectOption("vector");
+  await page.reload();
+  await counted(page, 1);
+  await eventually.equal(() => timestamps.inputValue(), "vector");
+});
+
 pageTest("the second tap of a double tap on a menu's item does not reach the diagram", { ...LAPTOP, touch: true, viewport: { width: 390, height: 664 } }, async ({ page }) => {
   await page.getByRole("button", { name: /^“Accept .* from Ann to Vega/ }).and(page.locator(".of-message")).first().press("Enter");
   const lose = page.getByRole("menuitem", { name: "Lose" });
