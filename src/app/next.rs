@@ -19,7 +19,7 @@ use crate::play::Dares;
 use crate::practice::entry_points::PUZZLES;
 use crate::route::{Form, LessonRoute, OwnLessons, PlayRoute, Route};
 use crate::storage_keys::{self, Key};
-use crate::{Progress, practice, puzzle, titles};
+use crate::{Progress, practice, puzzle, task_link, titles};
 
 /// The number of tasks to solve in the Lab screen's opening scene. There is one for each fallacy of
 /// distributed computing.
@@ -74,7 +74,7 @@ impl PathItem {
     }
 
     /// Returns the name under which the course map lists this activity. A dare is named by its task, and a
-    /// lesson that is not built in by its ID.
+    /// teacher's lesson file by its ID.
     pub fn title(self) -> String {
         match self {
             Self::Dare(dare) => dare.text(),
@@ -83,7 +83,9 @@ impl PathItem {
                 say!("next.puzzle", title)
             }
             Self::Problem(kind) => say!("next.problem", title = kind.title()),
-            Self::Lesson(id) => syllabus::find(id).map_or(id, titles::term).to_owned(),
+            Self::Lesson(id) => {
+                syllabus::find(id).map(titles::term).or_else(|| task_link::name(id)).unwrap_or(id).to_owned()
+            }
             Self::Lab => say!("next.lab").to_owned(),
             Self::Exercise(id) => {
                 let known = lightcone_exercises::TITLES.iter().find(|(known, _)| *known == id);

@@ -8,6 +8,7 @@ use lightcone_course::lesson::{StepIds, chapter, id_of, retired};
 use lightcone_course::scenes::{self, sandbox};
 
 pub use self::protocol::{MAX_TITLE, ProtocolRoute, ProtocolRun, ProtocolView, RuleMode, clean_title};
+use crate::link::without_punctuation;
 use crate::paper::Print;
 use crate::practice::Address;
 use crate::{CLUSTER, exercise, puzzle, sketch};
@@ -161,6 +162,7 @@ pub struct LessonRoute {
 impl Route {
     /// Parses a URL fragment, including its `#`.
     pub fn parse(fragment: &str, own: OwnLessons<'_>) -> Self {
+        let fragment = without_punctuation(fragment);
         let path = fragment.trim_prefix('#');
         if let Some((id, text)) = exercise::address::read_link(fragment) {
             return Self::Exercise(id, text);
@@ -299,7 +301,7 @@ impl Route {
     /// Returns the ID of a lesson file to request from the site, if `fragment` could refer to a lesson that
     /// is not known yet.
     pub fn unknown_lesson(fragment: &str, own: OwnLessons<'_>) -> Option<&'static str> {
-        let name = decoded(fragment.trim_start_matches('#').split('/').next()?);
+        let name = decoded(without_punctuation(fragment).trim_start_matches('#').split('/').next()?);
         let is_id = !name.is_empty() && name.chars().all(|it| it.is_alphanumeric() || it == '-');
         let is_open = is_id
             && matches!(

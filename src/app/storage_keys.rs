@@ -219,7 +219,7 @@ table! {
     TRIED: Family = "tried-", Attempt, Tries;
     /// The practice problems whose answer the learner has seen, by kind.
     REVEALED: Family = "revealed-", Attempt, Words;
-    /// An unfinished answer or game, by the path of its problem or step.
+    /// An unfinished answer, game or Lab task, by the path of its problem or step.
     UNFINISHED: Family = "unfinished-", Attempt, Single;
     /// The path of the most recently answered mock exam.
     LATEST_EXAM: Key = "exam", Attempt, Single;

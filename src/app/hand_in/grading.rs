@@ -11,3 +11,4 @@ mod lone_task;
 mod module_grading;
 pub mod problem_set_copies;
 mod record_replay;
+mod task_limit;

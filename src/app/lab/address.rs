@@ -118,6 +118,12 @@ pub fn open(model: &mut Model, route: &ProtocolRoute) -> Result<(), OpenError> {
         return Ok(());
     }
     model.change_run(ChangeKind::Edit, |model| open_run(model, route))?;
+    show_panels(model, route);
+    Ok(())
+}
+
+/// Shows the picture and the panels that `route` selects, once its run is on screen.
+pub(crate) fn show_panels(model: &mut Model, route: &ProtocolRoute) {
     model.page.set(Panel::Heartbeats, route.shows_routine);
     let is_scenario = matches!(route.run, Some(ProtocolRun::Scenario(_)));
     let opens_in_picture =
@@ -132,7 +138,6 @@ pub fn open(model: &mut Model, route: &ProtocolRoute) -> Result<(), OpenError> {
     model.page.set(Panel::Predict, rule == RuleMode::Predict);
     panel::restore(model, rule != RuleMode::Closed);
     predict::restore(model, route.link().is_some());
-    Ok(())
 }
 
 fn open_run(model: &mut Model, route: &ProtocolRoute) -> Result<(), OpenError> {
@@ -181,7 +186,13 @@ fn open_link(model: &mut Model, link: String, time: Option<TrueTime>) -> Result<
     if !is_shown && !protocol::open_link(model, &link) {
         return Err(OpenError::OtherLink(link));
     }
-    let Some((last_turn, end)) = protocol::turns(model).zip(protocol::end(model)) else { return Ok(()) };
+    show_time(model, time);
+    Ok(())
+}
+
+/// Sets the displayed time at a link's position. `None` stands for the time of its step, or for the end of the run.
+pub(crate) fn show_time(model: &mut Model, time: Option<TrueTime>) {
+    let Some((last_turn, end)) = protocol::turns(model).zip(protocol::end(model)) else { return };
     // A long run is replayed in slices, but its time can be set only once it has arrived.
     while matches!(&model.pace, Pace::Towards(journey) if journey.to.turn <= last_turn) {
         model.tick(Duration::ZERO, u32::MAX);
@@ -189,7 +200,6 @@ fn open_link(model: &mut Model, link: String, time: Option<TrueTime>) -> Result<
     let (now, is_last_turn) = (model.engine().now(), model.position().turn >= last_turn);
     let latest = if is_last_turn { end } else { model.engine().next_at().unwrap_or(now) };
     model.session.rest_at(time.unwrap_or(if is_last_turn { end } else { now }).min(latest));
-    Ok(())
 }
 
 /// Restores the view with which the open protocol starts, since only a link holds a view.
@@ -245,7 +255,7 @@ pub fn of_task_run(run: &TaskRun) -> String {
 
 /// Simulates `run` as far as the Lab does, and returns the protocol's properties at that point.
 pub fn final_properties(open: &Protocol, run: &RunSpec) -> Vec<Property> {
-    open.properties(run, protocol::record_until(run, open.end(run)).engine(), true)
+    open.outcome(run).properties
 }
 
 /// Returns the position at which the Lab stops `run`.

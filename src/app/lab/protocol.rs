@@ -14,6 +14,7 @@ mod verdict;
 use std::cell::RefCell;
 use std::sync::Arc;
 
+pub(crate) use lightcone_course::protocols::record_until;
 use lightcone_course::protocols::{self, Property, Protocol};
 use lightcone_course::scenes::drawing::Plan;
 use lightcone_course::scenes::{self, RunSpec, Verdict};
@@ -26,7 +27,6 @@ pub(crate) use self::controls::{
 };
 use self::projection::Projection;
 use self::timeline::Timeline;
-pub(crate) use self::timeline::record_until;
 pub(crate) use self::verdict::{failure, reported_event, reported_violation, shows_verdict};
 pub use self::verdict::{is_at_stop, is_at_verdict};
 use super::rules::predict;

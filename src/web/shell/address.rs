@@ -18,7 +18,7 @@ thread_local! {
 }
 
 fn hash() -> String {
-    window().location().hash().unwrap_or_default()
+    lightcone_app::link::without_punctuation(&window().location().hash().unwrap_or_default()).to_owned()
 }
 
 /// Returns the current [`fragment`] and marks it as read, so that [`has_changed`] returns false.

@@ -152,6 +152,7 @@ pub async fn grade(
     scope: Scope,
     host: &mut impl Host,
 ) -> Result<(), Stop> {
+    book.limit_tasks(own, scope);
     let scored = book.assign(own, scope, &|id| host.has_lesson(id));
     let mut challenges =
         if includes_challenges(book, own, scope) { book.begun_challenges() } else { Vec::new() };

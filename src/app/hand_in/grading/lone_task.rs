@@ -15,6 +15,7 @@ impl GradedCourse {
     /// # Errors
     /// Fails if `link` does not lead to a task.
     pub fn of_task(link: &str) -> Result<Self, String> {
+        let link = crate::link::without_punctuation(link.trim());
         let address = link.split_once('#').map_or(link, |(_, fragment)| fragment).trim();
         let id = address.split_once('/').map_or(address, |(id, _step)| id);
         if !task_link::is_task(id) {
