@@ -119,6 +119,17 @@ pageTest("a teacher's lesson that the server fails to send is not a broken link"
   await page.locator("#step-heading").waitFor();
 });
 
+pageTest("a course list that the server fails to send is not replaced by the built-in course", VISITOR, async ({ context, another }) => {
+  const file = /\/course\.txt/;
+  await context.route(file, refuse);
+  const page = await another({ hash: "#course", waitFor: null });
+  await card(page).getByText("HTTP status 503").waitFor();
+  await context.unroute(file);
+  await context.route(file, (route) => route.fulfill({ body: "title: Week 3\nthruster\n" }));
+  await button(page, "Try again").click();
+  await page.getByRole("heading", { name: "Week 3" }).first().waitFor();
+});
+
 pageTest("a refused link to another protocol leaves the open one", VISITOR, async ({ another }) => {
   const page = await another({ hash: "#home/raft", waitFor: RUN });
   await goTo(page, "#home/lease/v2:AAAA");

@@ -24,7 +24,7 @@ pub(crate) fn load(point: &str) -> Promise {
 pub(crate) enum Download {
     /// The interpreter, or the worker that checks programs for it.
     Interpreter,
-    /// The lesson that the address names.
+    /// The lesson that the address names, or the list of the site's lessons.
     Lesson,
 }
 

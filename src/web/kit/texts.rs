@@ -32,8 +32,8 @@ pub(crate) const GALLERY: [&str; 6] = [
 
 thread_local! {
     static KEPT: RefCell<BTreeMap<String, String>> = RefCell::default();
-    /// The last failure that leaves open whether the requested file exists.
-    static OUTAGE: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// The path and the reason of the last failure that leaves open whether the requested file exists.
+    static OUTAGE: RefCell<Option<(String, String)>> = const { RefCell::new(None) };
 }
 
 /// Fetches a text file by its path relative to the page, preferring its translation. A failed request is
@@ -84,6 +84,17 @@ pub(crate) async fn fetch_optional(path: &str) -> Option<Result<String, String>>
     Some(keep(path, &text))
 }
 
+/// Like [`fetch_optional`], but offers *Try again* until the server has said whether the file exists.
+pub(crate) async fn fetch_optional_with_retries(path: &str) -> Option<Result<String, String>> {
+    loop {
+        let file = fetch_optional(path).await;
+        match OUTAGE.with_borrow_mut(|last| last.take_if(|(place, _)| place == path)) {
+            Some((_, why)) if file.is_none() => loader::offer_retry(loader::Download::Lesson, &why).await,
+            _ => return file,
+        }
+    }
+}
+
 /// Fetches the given files one at a time, stopping at the first failure. Returns whether all succeeded.
 pub(crate) async fn prefetch(paths: Vec<String>) -> bool {
     for place in paths {
@@ -97,7 +108,7 @@ pub(crate) async fn prefetch(paths: Vec<String>) -> bool {
 /// Returns and forgets the last failure of the network or the server, as a sentence without a full stop. After
 /// one, an optional file that seemed to be missing may exist after all.
 pub(crate) fn take_outage() -> Option<String> {
-    OUTAGE.take()
+    OUTAGE.take().map(|(_, why)| why)
 }
 
 async fn translation_of(path: &str, urgency: Urgency) -> Option<Decoded<'static>> {
@@ -113,7 +124,7 @@ async fn load_if_there(path: &str, urgency: Urgency) -> Option<Decoded<'static>>
 
 async fn load(path: &str, urgency: Urgency) -> Result<Decoded<'static>, String> {
     let outage = |why: &str| {
-        OUTAGE.set(Some(say!("load.failed", place = path, why)));
+        OUTAGE.set(Some((path.to_owned(), say!("load.failed", place = path, why))));
         why.to_owned()
     };
     let address = format!("{path}{}", build_query());

@@ -201,7 +201,7 @@ pub(crate) async fn list() -> Rc<List> {
 
 /// Returns the site's `course.txt`, even if the URL's query lists another course.
 pub(crate) async fn site_list() -> List {
-    match texts::fetch_optional(List::FILE).await.transpose() {
+    match texts::fetch_optional_with_retries(List::FILE).await.transpose() {
         Ok(text) => List::parse(&text.unwrap_or_default()),
         Err(why) => {
             let mut list = List::parse("");
