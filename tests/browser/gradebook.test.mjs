@@ -58,6 +58,7 @@ pageTest("a late batch for Moodle has only the new grades that the teacher confi
   assert.equal(await importFile(page), `${headings}Ada,Lee,1,4.00\nRobert,Miller,2,4.00\nCy,Roe,3,4.00\n`);
 
   // The next batch must not be compared with an export from before the first import.
+  page.once("dialog", (asked) => asked.accept());
   await drop(page, { "eve.txt": work("Eve", 5), "fay.txt": work("Fay", 6) });
   await page.getByText(/Earlier files that are not included: 3\./).waitFor();
   assert.equal(await button(page, "Save the import file").count(), 0);

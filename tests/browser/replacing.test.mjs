@@ -23,9 +23,14 @@ const teach = (course) => at("#teach", { "made-course": course });
 const work = (page) => page.evaluate(() => Object.entries(localStorage).filter(([name]) => /own-|made-course|exam-/.test(name)).sort());
 const stamp = (page) => page.getByRole("textbox", { name: /^Timestamp of/ }).and(page.locator(":read-write")).first();
 
-/** Drops `files`, which maps names to contents, on the open dialog or else on the page. */
+/** Drops `files` on *Teach*, once its scripts have loaded. */
 async function drop(page, files) {
   await page.locator(".maker-title").waitFor();
+  await dropAnywhere(page, files);
+}
+
+/** Drops `files`, which maps names to contents, on the open dialog or else on the page. */
+async function dropAnywhere(page, files) {
   await page.evaluate((files) => {
     const dataTransfer = new DataTransfer();
     for (const [name, text] of Object.entries(files)) dataTransfer.items.add(new File([text], name));
@@ -113,6 +118,11 @@ const CASES = {
   ReplaceLesson: [at("#teach"), async ({ page }) => {
     await withLesson(page);
     await asks(page, /your lesson “Ours”/, () => drop(page, { "homework.md": LESSON.replace("Ours", "Newer") }));
+    await dialog(page, "Lesson file check").waitFor();
+    await page.keyboard.press("Escape");
+    await page.evaluate(() => (location.hash = "#course"));
+    await page.locator(".maker-title").waitFor({ state: "hidden" });
+    await asks(page, /your lesson “Newer”/, () => dropAnywhere(page, { "homework.md": LESSON }));
   }],
   ReplaceBuiltInLesson: [at("#teach"), ({ page }) => asks(page, /built-in lesson/, () => drop(page, { "raft.md": LESSON }))],
   RemoveLesson: [at("#teach"), async ({ page }) => {
@@ -138,6 +148,17 @@ const CASES = {
     await page.locator(".maker-title").waitFor();
     await button(page, "The project").click();
     await makerAsks(page, /^Keep only/, "Keep only the lessons");
+  }],
+  ReplaceReport: [{ ...at("#teach"), query: "?title=C&lessons=thruster" }, async ({ page }) => {
+    const handIn = (name) => `lightcone-hand-in 4\nname ${name}\ncourse C\nedition thruster 00000000\nlesson thruster\n- silence+ answer 3\nend\n`;
+    const accepted = page.getByLabel(/^Grade the whole class against this edition/);
+    await drop(page, { "ada.txt": handIn("Ada") });
+    await accepted.check();
+    const asked = page.waitForEvent("dialog").then((it) => it.dismiss().then(() => it.message()));
+    await drop(page, { "bob.txt": handIn("Bob") });
+    assert.match(await asked, /^Grade these files in a new report/);
+    await dialog(page, "Grading report").getByRole("row", { name: /Ada/ }).waitFor();
+    assert.ok(await accepted.isChecked());
   }],
   LeaveReport: [at("#teach"), async ({ page }) => {
     await drop(page, { "ada.hand-in.txt": HAND_IN, "homework.md": LESSON });

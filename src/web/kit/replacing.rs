@@ -30,7 +30,7 @@ pub(crate) enum Replacement<'a> {
     RetakeExam,
     /// The teacher removes the printed exam with this title.
     RemoveExam(&'a str),
-    /// A file that is dropped on *Teach* replaces the teacher's lesson.
+    /// A dropped file replaces the teacher's lesson.
     ReplaceLesson { file: &'a str, title: &'a str },
     /// A file that is dropped on *Teach* takes the place of a built-in lesson, also in the draft course.
     ReplaceBuiltInLesson { file: &'a str, title: &'a str },
@@ -44,6 +44,8 @@ pub(crate) enum Replacement<'a> {
     ClearCourse,
     /// *Keep only the lessons* removes the module's other activities from the draft course.
     KeepOnlyLessons,
+    /// Other hand-ins replace a grading report in which the teacher has confirmed matches or accepted lessons.
+    ReplaceReport,
     /// Leaving the page, which this `beforeunload` event announces, discards the grading report.
     LeaveReport(&'a Event),
 }
@@ -72,6 +74,7 @@ pub(crate) fn permit(action: Replacement<'_>) -> bool {
         Replacement::ReplaceCourse => ask(say!("maker.replace-asks")),
         Replacement::ClearCourse => ask(say!("maker.clear-asks")),
         Replacement::KeepOnlyLessons => ask(say!("maker.lessons-only-asks")),
+        Replacement::ReplaceReport => ask(say!("gradebook.replace-asks")),
         Replacement::LeaveReport(event) => {
             // The browser asks in its own words, and leaves by itself if the user agrees.
             event.prevent_default();

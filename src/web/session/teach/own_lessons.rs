@@ -124,7 +124,9 @@ pub(crate) async fn take(page: Page, files: Vec<OwnFile>) {
                         true => Replacement::ReplaceBuiltInLesson { file: &name, title: &title },
                         false => Replacement::ReplaceLesson { file: &name, title: &title },
                     };
-                    if is_for_maker && !permit(action) {
+                    // Elsewhere, a lesson with the same title is its author's next version.
+                    let is_other_lesson = !is_built_in && title != Outline::of(&text).title;
+                    if (is_for_maker || is_other_lesson) && !permit(action) {
                         notices.push(say!("own.not-added", file = name, title));
                         continue;
                     }

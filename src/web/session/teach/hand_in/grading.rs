@@ -17,6 +17,7 @@ use web_sys::File;
 use super::files::{self, is_zip};
 use super::host::Browser;
 use crate::kit::prelude::*;
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::session::page::grading::{Grading, Report, RosterFile};
@@ -52,8 +53,7 @@ pub(crate) async fn grade_if_any(page: Page, files: &[File], folders: &[JsValue]
     let book = files::gather(&files, folders).await;
     let is_one = |row: &Row| row.hand_in.is_ok() || is_named(&row.file) || is_zip(&row.file);
     let is_any = is_among || book.rows().iter().any(is_one);
-    if is_any {
-        start_batch(page, roster);
+    if is_any && start_batch(page, roster) {
         grade_book(page, book, Against::Usual).await;
     }
     is_any
@@ -102,8 +102,15 @@ pub(crate) async fn take_roster(page: Page, files: &[File]) -> bool {
     true
 }
 
-/// Forgets the choices that were made for the previous hand-ins, but keeps those files within reach.
-fn start_batch(page: Page, roster: Option<RosterFile>) {
+/// Forgets the choices that were made for the previous hand-ins, but keeps those files within reach. Returns `false`
+/// if the teacher prefers to keep the choices.
+fn start_batch(page: Page, roster: Option<RosterFile>) -> bool {
+    let has_choices = page
+        .gradebook_settings
+        .with_untracked(|it| !it.accepted.is_empty() || !it.import.confirmed.is_empty());
+    if has_choices && !permit(Replacement::ReplaceReport) {
+        return false;
+    }
     let earlier = match page.last_report.get_untracked() {
         Some(Grading::Done(report)) => Some(report),
         _ => None,
@@ -114,12 +121,15 @@ fn start_batch(page: Page, roster: Option<RosterFile>) {
         settings.import.confirmed.clear();
         settings.set_roster(roster);
     });
+    true
 }
 
 /// Grades the files that were selected in a file picker.
 pub(crate) async fn grade(page: Page, files: Vec<File>) {
+    if !start_batch(page, None) {
+        return;
+    }
     let show = begin(page);
-    start_batch(page, None);
     lent::replace(Lent::default());
     let book = files::gather(&files, &[]).await;
     open_report::note(page, &book);
