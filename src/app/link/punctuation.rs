@@ -13,8 +13,12 @@ pub fn without_punctuation(address: &str) -> &str {
     }
     let last = rest.rsplit(['/', '#']).next().unwrap_or_default();
     let ends_in_title = rest.contains("/title") && rest.contains("home/") && last != "show";
-    // The colon of a link that was cut off after `v2:` belongs to it.
-    if ends_in_title || is_version(last) { address } else { rest }
+    if ends_in_title {
+        return address;
+    }
+    // The colon belongs to the shop's `day:`, and to a link that was cut off after `v2:`.
+    let has_colon = (last == "day" || is_version(last)) && address[rest.len()..].starts_with(':');
+    &address[..rest.len() + usize::from(has_colon)]
 }
 
 fn without_mark(text: &str) -> Option<&str> {
