@@ -49,8 +49,8 @@ impl Optimiser {
         let is_worker = matches!(name, "reader" | "judge" | "packer");
         let level: &[&str] = match is_worker {
             true => &["-O2"],
-            // Do not merge similar functions: gzip deduplicates them better.
-            false => &["-Oz", "--skip-pass=merge-similar-functions"],
+            // Do not merge similar functions: gzip deduplicates them better. A second round finds a little more.
+            false => &["-Oz", "-Oz", "--skip-pass=merge-similar-functions"],
         };
         // Functions with similar names have similar code, so sorting by name saves a sixteenth after gzip.
         // Pass no `--enable-…` flags: the module declares its own features, and in some versions enabling a
@@ -64,6 +64,8 @@ impl Optimiser {
                 // browsers optimise them sooner.
                 .arg("--one-caller-inline-max-function-size=0")
                 .args(["--reorder-functions-by-name", "--strip-debug", "--strip-producers"])
+                // Browsers ignore the list of features, which every chunk would repeat.
+                .arg("--strip-target-features")
                 .arg(&path)
                 .arg("-o")
                 .arg(&path),
