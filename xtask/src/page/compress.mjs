@@ -18,6 +18,9 @@ async function compress(file, isQuick) {
     [constants.BROTLI_PARAM_QUALITY]: isQuick ? QUICK_LEVEL : constants.BROTLI_MAX_QUALITY,
     // The default window of 4 MB is smaller than the main module.
     [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS,
+    // WebAssembly compresses a little better with small blocks, and with codes of their own for short distances.
+    [constants.BROTLI_PARAM_LGBLOCK]: constants.BROTLI_MIN_INPUT_BLOCK_BITS,
+    [constants.BROTLI_PARAM_NDIRECT]: 15,
   };
   await writeFile(`${file}.br`, await promisify(brotliCompress)(content, { params }));
   await writeFile(`${file}.gz`, await promisify(gzip)(content, { level: isQuick ? QUICK_LEVEL : constants.Z_BEST_COMPRESSION }));
