@@ -135,6 +135,16 @@ pageTest("Find a bug finds a counterexample, and the fixed program passes", SAND
   await says(page, HELD);
 });
 
+pageTest("a counterexample says how long its list is, if that is not its number of steps", SANDBOX, async ({ page }) => {
+  await says(page, /./);
+  await eventually.match(() => code(page).text(), /<= nodes\[0\]\.asked/);
+  await code(page).fill((await code(page).text()).replace("<= nodes[0].asked", "< 3"));
+  await says(page, /Line 43/);
+  await button(page, "Find a bug").click();
+  await page.getByText(/takes 5 steps\..* The list below tells it in 7 sentences\./).waitFor();
+  assert.equal(await page.locator(".orders .is-story > li > button").count(), 7);
+});
+
 pageTest("Find a bug waits for the interpreter and finds the same counterexample as the CLI", { guided: true, hash: "#thruster", reducedMotion: "reduce" }, async ({ page, context }) => {
   const { promise: pressed, resolve } = Promise.withResolvers();
   await context.route(/judge/, (route) => pressed.then(() => route.continue()));
