@@ -65,6 +65,12 @@ pub(crate) fn with_tooltip_id(around: El, id: &'static str) -> El {
         }
         shown.set(meaning);
     };
+    // After a tap, Chromium may report that an idle mouse has left. The tapped term still has the focus.
+    let leave = move |_: Event| {
+        if !document().active_element().is_some_and(|it| it.has_attribute("data-meaning")) {
+            shown.set(None);
+        }
+    };
     let dismiss = move |event: KeyboardEvent| {
         if event.key() == "Escape" && shown.with_untracked(Option::is_some) {
             event.stop_propagation();
@@ -76,7 +82,7 @@ pub(crate) fn with_tooltip_id(around: El, id: &'static str) -> El {
         // Not `mouseover`, which also fires when new text appears under a stationary pointer.
         .on("mousemove", enter.clone())
         .on("focusin", enter)
-        .on("mouseleave", move |_: Event| shown.set(None))
+        .on("mouseleave", leave)
         .on("focusout", move |_: Event| shown.set(None))
         .on("keydown", dismiss)
 }
