@@ -117,9 +117,9 @@ pub(crate) struct Spelling {
     name: [String; 2],
     /// The name's words in lower case, with the family name last.
     in_order: String,
-    /// The same words, sorted.
+    /// The name's words in lower case, sorted.
     reordered: String,
-    /// The same words without accents, sorted.
+    /// The name's words in lower case and without accents, sorted.
     unaccented: Vec<String>,
     /// Two readings of the number, because `12.000` may mean 12000 or 12. Each is the number without its letter
     /// prefix, and that prefix.

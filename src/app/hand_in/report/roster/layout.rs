@@ -5,7 +5,7 @@ use crate::hand_in::format::numerals::Decimal;
 
 /// The headings of name columns. This and the other lists are in the form that [`plain`] gives.
 const NAMES: [&str; 5] = ["student", "firstname", "lastname", "surname", "fullname"];
-/// Those of [`NAMES`] that hold only the family name.
+/// The headings in [`NAMES`] whose columns hold only the family name.
 const FAMILY_NAMES: [&str; 2] = ["lastname", "surname"];
 /// The headings of columns that identify a student.
 const IDENTIFIERS: [&str; 6] =
