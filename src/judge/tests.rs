@@ -158,13 +158,15 @@ fn solution_with_overflowing_16_bit_counters_is_rejected_quickly() {
 #[test]
 #[ignore = "slow"]
 fn judge_accepts_every_correct_sample_solution() {
+    let is_extended = std::env::var("LIGHTCONE_EXTENDED").is_ok_and(|value| value == "1");
+    let seeds = if is_extended { SEEDS } else { 0..SEEDS.end / 5 };
     let mut failed = Vec::new();
     for exercise in ALL {
         let reference = SampleSolution { title: "solution".to_owned(), text: exercise.solution.to_owned() };
         let all = load_solutions(exercise, "right");
         assert!(all.len() >= 10, "{}: only {} right solutions", exercise.id, all.len());
         for SampleSolution { title, text } in [reference].into_iter().chain(all) {
-            let crate::Report { verdict, example, .. } = exercise.report(&text, SEEDS);
+            let crate::Report { verdict, example, .. } = exercise.report(&text, seeds.clone());
             if !matches!(verdict, Verdict::Kept { .. }) || example.is_none() {
                 failed.push(format!("{}, {title}: {verdict:#?}", exercise.id));
             }

@@ -1,18 +1,26 @@
 //! Lints the released lessons, which teachers have copied.
 
+use std::collections::BTreeSet;
+
 use lightcone_app::hand_in::editions::RELEASES;
 use lightcone_app::lesson_file;
 use lightcone_course::lesson::Report;
 use lightcone_www::LESSONS;
 
 use crate::players::learner::{kept_lessons, lesson_path};
+use crate::seeds::is_extended;
 
-/// Lints every kept lesson that has since changed. Linting also runs each lesson step and checks its
-/// assertions. Warnings are allowed.
+/// Lints the oldest kept copy of every lesson that has since changed, and in an extended run the later copies
+/// too. Linting also runs each lesson step and checks its assertions. Warnings are allowed.
 #[test]
 fn lesson_files_from_past_releases_still_pass_the_linter() {
     let mut failed = String::new();
+    let mut seen = BTreeSet::new();
     for name in RELEASES.into_iter().flat_map(kept_lessons) {
+        let (_, id) = name.split_once('/').expect("a release and an id");
+        if !seen.insert(id.to_owned()) && !is_extended() {
+            continue;
+        }
         let path = lesson_path(&name);
         let mut text = std::fs::read_to_string(&path).expect("a lesson");
         // This lesson shows proposers that share ballot numbers, so it needs the changelog's upgrade step.

@@ -285,7 +285,7 @@ fn valid_sample_links_round_trip_through_the_parser() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(crate::seeds::proptest_config())]
 
     #[test]
     fn random_command_line_arguments_never_cause_a_panic(args in vec("\\PC{0,12}", 0..6)) {

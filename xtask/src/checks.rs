@@ -175,6 +175,7 @@ pub fn check(since: Option<&str>) -> TaskResult {
     }
     if has(Step::Benches) {
         report.part("benches", "Formatting and Clippy of the benchmarks", lints::benches);
+        report.part("peers", "Clippy of the comparisons with other simulators", lints::peers);
     }
     if has(Step::Docs) {
         report.part("docs", "Documentation", lints::docs);

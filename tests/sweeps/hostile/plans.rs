@@ -85,7 +85,7 @@ fn link(scene: &'static Scene, plans: Vec<PlannedFault>, after_turn: u64) -> Str
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(crate::seeds::proptest_config())]
 
     #[test]
     fn scheduled_faults_in_a_link_are_applied_until_an_invalid_fault_is_reached(

@@ -59,6 +59,19 @@ pub fn benches() -> TaskResult<Counts> {
     Ok(format + clippy)
 }
 
+/// Runs Clippy on the comparisons with other simulators, which are a workspace of their own.
+pub fn peers() -> TaskResult<Counts> {
+    tools::rust::components()?;
+    Ok(succeeds(
+        shell::cargo()
+            .args(["clippy", "--locked", "--quiet", "--manifest-path", "benches/peers/Cargo.toml"])
+            .args(["--", "-D", "warnings"])
+            .env("RUSTFLAGS", "--cfg madsim")
+            // The flag would invalidate the other builds in a shared folder.
+            .env("CARGO_TARGET_DIR", shell::target_dir().join("peers")),
+    ))
+}
+
 /// Runs Clippy for the native and WebAssembly targets.
 pub fn clippy(size: Size) -> TaskResult<Counts> {
     Ok(clippy_native()? + clippy_wasm(size)?)

@@ -102,6 +102,7 @@ const PARTS: &[Part] = {
         part("workflows", All, Nothing, "actionlint", |_| lints::workflows()),
         part("clippy", Ci, Nothing, "Clippy, native and WebAssembly", |it| lints::clippy(it.size())),
         part("benches", All, Nothing, "Formatting and Clippy of the benchmarks", |_| lints::benches()),
+        part("peers", Ci, Nothing, "Clippy of the comparisons with other simulators", |_| lints::peers()),
         part("docs", All, Nothing, "Documentation", |_| lints::docs()),
         part("cargo-test", Test, Nothing, "Quick native tests", |it| native::tests(it.size())),
         part("slow-tests", Both, Nothing, "Slow native tests", |it| native::slow_tests(it.size())),
@@ -138,8 +139,22 @@ const EXTENDED: &str = "extended";
 /// Named groups of checks that `--only` accepts.
 const GROUPS: [(&str, &[&str]); 6] = [
     (QUICK, &["format", "javascript", "xtask"]),
-    (LONG, &["clippy", "slow-tests", "doc-tests", "sweeps", "wasm", "trunk", "screens", "lessons", "panels"]),
-    (EXTENDED, &["sweeps", "screens", "lessons", "panels"]),
+    (
+        LONG,
+        &[
+            "clippy",
+            "peers",
+            "slow-tests",
+            "doc-tests",
+            "sweeps",
+            "wasm",
+            "trunk",
+            "screens",
+            "lessons",
+            "panels",
+        ],
+    ),
+    (EXTENDED, &["slow-tests", "sweeps", "screens", "lessons", "panels"]),
     ("native", &["xtask", "cargo-test", "slow-tests", "doc-tests", "sweeps", "challenges"]),
     ("browser", &["screens", "lessons"]),
     ("install", &["program", "npm", "cargo-install", "cargo-package"]),

@@ -4,7 +4,7 @@
 use lightcone_engine::base::Draw;
 
 use super::isolation::expected;
-use super::random::{apply_action, below, draws};
+use super::random::{apply_action, below, case_count, draws};
 use super::*;
 use crate::history::solver::SolverVerdict;
 
@@ -102,7 +102,8 @@ fn isolation_verdicts_match_brute_force_when_written_values_are_unique() {
     // For each level, the numbers of histories that satisfy it, violate it, and are refuted without any
     // search step.
     let mut counts = [[0; 3]; 4];
-    for mut draw in draws("parts", 6_000) {
+    let cases = case_count(6_000);
+    for mut draw in draws("parts", cases) {
         let history = random(&mut draw);
         let (mut checker, all) = (Checker::new(&history), vec![true; history.operations.len()]);
         for (level, counts) in Level::ISOLATION.into_iter().zip(&mut counts) {
@@ -130,7 +131,7 @@ fn isolation_verdicts_match_brute_force_when_written_values_are_unique() {
         }
     }
     for [kept, broken, without_search] in counts {
-        assert!(kept > 500 && broken > 300 && without_search * 100 > broken * 99, "{counts:?}");
+        assert!(kept > cases / 12 && broken > cases / 20 && without_search * 100 > broken * 99, "{counts:?}");
     }
 }
 

@@ -3,7 +3,7 @@
 
 use lightcone_engine::base::Draw;
 
-use super::random::{apply_action, below, draws};
+use super::random::{apply_action, below, case_count, draws};
 use super::*;
 
 /// The value of each key.
@@ -118,7 +118,8 @@ pub(super) fn expected(history: &History, level: Level) -> bool {
 fn isolation_verdicts_match_the_brute_force_oracle() {
     // The numbers of histories that satisfy exactly zero, one, two, three and four levels.
     let mut counts = [0; 5];
-    for (nth, mut draw) in draws("isolation", 12_000).enumerate() {
+    let cases = case_count(12_000);
+    for (nth, mut draw) in draws("isolation", cases).enumerate() {
         let history = random(&mut draw, nth % 2 == 0);
         let mut checker = Checker::new(&history);
         let kept = Level::ISOLATION.map(|level| expected(&history, level));
@@ -137,7 +138,7 @@ fn isolation_verdicts_match_the_brute_force_oracle() {
             }
         }
     }
-    assert!(counts.iter().all(|&count| count > 100), "the levels differ: {counts:?}");
+    assert!(counts.iter().all(|&count| count > cases / 120), "the levels differ: {counts:?}");
 }
 
 #[test]

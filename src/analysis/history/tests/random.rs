@@ -171,6 +171,11 @@ pub(super) fn draws(purpose: &str, count: u64) -> impl Iterator<Item = Draw> {
         .map(move |nth| chance.draw(purpose, Cause { from: NodeId(0), to: NodeId(0), nth, copy: 0, hop: 0 }))
 }
 
+/// Returns `full` in an extended test run, and otherwise a fifth of it.
+pub(super) fn case_count(full: u64) -> u64 {
+    if std::env::var("LIGHTCONE_EXTENDED").is_ok_and(|value| value == "1") { full } else { full / 5 }
+}
+
 #[test]
 #[ignore = "slow"]
 fn pruned_search_matches_brute_force() {
