@@ -1,11 +1,17 @@
 //! Tests counterexample searches in lessons without a browser: the searches that a step offers, how a
 //! counterexample is shown, and the linter's check of search tasks.
 
+use std::assert_matches;
+
 use lightcone_app::subject::Subject;
 use lightcone_app::{LessonMsg, Link, Model, Msg, lesson_file, screen};
+use lightcone_course::explore::every_order::{Found, Searching};
 use lightcone_course::explore::searcher::{self, Searched};
 use lightcone_course::lesson::Task;
-use lightcone_course::scenes::{self, Claim, RunSpec};
+use lightcone_course::scenes::every_order::{self, EveryOrder};
+use lightcone_course::scenes::{self, Claim, Evidence, RunSpec, Verdict};
+use lightcone_engine::base::NodeId;
+use lightcone_programs::vote::Vote;
 
 use crate::guided::watch;
 
@@ -83,9 +89,30 @@ fn property_says_so_if_it_cannot_read_a_program() {
         let run = protocol.run.spec.clone().with_dials(&[("protocol.recovery", "off")]).expect("a choice");
         let all = protocol.properties(&run, &run.start(), true);
         let found = all.iter().find(|it| it.id == property).expect("a property");
-        assert_eq!(found.verdict, scenes::Verdict::Undecided, "{id}");
+        assert_eq!(found.verdict, Verdict::Undecided, "{id}");
         assert!(found.detail.contains("cannot be checked"), "{id}: {}", found.detail);
     }
+}
+
+#[test]
+fn search_proves_nothing_if_it_cannot_read_a_program_on_the_way() {
+    let scene = scenes::find("ghost").expect("a scene");
+    let sound = EveryOrder { is_broken: |_, _| Ok(false), ..*every_order::of(scene).expect("a search") };
+    let blind = EveryOrder { loses_patience: |node| Ok(node.program::<Vote>()?.is_some()), ..sound };
+    let mut search = Searching::new(Box::leak(Box::new(blind)), &RunSpec::of(scene)).expect("a search");
+    assert_matches!(search.advance(usize::MAX), Some(Found::Unproven(why)) if why.contains("cannot read"));
+}
+
+#[test]
+fn claim_is_undecided_if_it_cannot_read_a_program() {
+    let run = RunSpec::of(scenes::find("ghost").expect("a scene"));
+    let claim = Claim {
+        check: |run| {
+            if run.state::<Vote>(NodeId(0)).is_some() { Verdict::Broken(None) } else { Verdict::Holds }
+        },
+        ..run.scene.claims[0]
+    };
+    assert_eq!(claim.verdict(&Evidence::new(&run.start(), &run, true)), Verdict::Undecided);
 }
 
 fn memory() -> i64 {

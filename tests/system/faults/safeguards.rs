@@ -8,7 +8,7 @@ use lightcone_engine::sim::{Act, Engine, EventKind, MessageRef, MessageState, Se
 use lightcone_faults::{fates, find};
 use lightcone_programs::shop::label::BAD_SIGNATURE;
 
-use crate::players::{A, B, NO_PACKET_FAULTS, assert_proportion, beacon, faults_with, finish, run};
+use crate::players::{A, B, NO_PACKET_FAULTS, assert_proportion, beacon, faults_with, finish, gossip, run};
 
 const MILLISECOND: i64 = 1_000_000;
 const PERCENT: i64 = 10_000;
@@ -127,6 +127,17 @@ fn tcp_doubles_its_timeout_and_then_closes_the_connection() {
     let engine = run(cut_for_a_while("reliable", "retransmit"));
     assert_eq!(millis_until(engine.trace(), fates::RESENT), [5, 10, 15, 20, 25]);
     assert_eq!(count(engine.trace(), fates::CLOSED), 0);
+}
+
+#[test]
+fn first_timeout_closes_both_directions_of_a_connection() {
+    let mut setup = cut_for_a_while("reliable", "tcp");
+    setup.spawn = gossip(Topology::mesh(2, Duration::millis(1)), Duration::ZERO, Vec::new()).spawn;
+    let engine = run(setup);
+    let trace = engine.trace();
+    let closed = Vec::from_iter(trace.fates().filter(|it| it.effect == fates::CLOSED));
+    assert!([A, B].iter().all(|node| closed.iter().any(|it| trace.sender(it.message) == *node)));
+    assert_eq!(count(trace, fates::TIMED_OUT), 1);
 }
 
 #[test]

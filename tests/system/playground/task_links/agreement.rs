@@ -27,7 +27,9 @@ fn assert_agreement(id: &str, model: &Model) {
     let evidence = protocol_task::save(model).unwrap();
     let case = format!("{id}: {evidence}: {:?}", model.spec().tape);
     let (task, shown) = (protocol_task::current(model).unwrap(), protocol::properties(model));
-    assert_eq!(task.judge(&model.spec()).1.properties, shown, "{case}");
+    let (_, outcome) = task.judge(&model.spec());
+    assert_eq!(outcome.properties, shown, "{case}");
+    assert_eq!(outcome.engine().trace().hash(), model.trace().hash(), "{case}");
 
     let book = graded(id, &evidence);
     assert_eq!(book.rows()[0].points() == 1, is_solved(model), "{case}");
@@ -51,9 +53,17 @@ fn assert_agreement(id: &str, model: &Model) {
     assert!(!listed || trace.events().any(|it| trace.kind(it) == EventKind::Restart), "{case}");
 }
 
-/// Chooses a random entry from the menu of a random event, or a random command.
+/// Chooses a random entry from the menu of a random event, a random command, or a value of an unlocked setting.
 fn act_randomly(model: &mut Model, draw: &mut Draw) {
     let mut below = |end: usize| draw.below(end as u64) as usize;
+    let task = protocol_task::current(model).unwrap();
+    let unlocked =
+        Vec::from_iter(task.protocol.settings.iter().filter(|it| task.unlocked.contains(&it.name)));
+    if !unlocked.is_empty() && below(2) == 0 {
+        let setting = unlocked[below(unlocked.len())];
+        let msg = Msg::Dial(setting.name.to_owned(), setting.choices[below(setting.choices.len())].0);
+        return model.dispatch(msg);
+    }
     let (trace, commands) = (model.trace(), actions::commands(model));
     if !commands.is_empty() && below(6) == 0 {
         return commands[below(commands.len())].msg.clone().into_iter().for_each(|msg| model.dispatch(msg));
