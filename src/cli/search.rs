@@ -278,12 +278,14 @@ fn sentence(searched: Option<&Searched>, search: &dyn Searcher) -> String {
     let states = thousands(search.states() as u64);
     let bounds = format!(" {}", search.bounds().trim());
     let bounds = bounds.trim_end();
+    let steps = |turns: &_| if *turns == 1 { "1 step".to_owned() } else { format!("{turns} steps") };
     match searched {
         Some(Searched::Counterexample { turns, drawn: Some(drawn), .. }) => format!(
-            "The shortest counterexample takes {turns} steps ({states} states). Of {DRAWN} random orders, {drawn} violate the property."
+            "The shortest counterexample takes {} ({states} states). Of {DRAWN} random orders, {drawn} violate the property.",
+            steps(turns)
         ),
         Some(Searched::Counterexample { turns, .. }) => {
-            format!("The shortest counterexample found takes {turns} steps ({states} states).")
+            format!("The shortest counterexample found takes {} ({states} states).", steps(turns))
         }
         Some(Searched::Proven) => {
             format!("Searched completely{bounds}: {states} states, and no counterexample.")

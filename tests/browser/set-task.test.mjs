@@ -22,6 +22,7 @@ pageTest("a run becomes a task of a course, which a student solves in another br
   await expectAccessible();
   await form.getByRole("link", { name: "Open Teach" }).click();
   await page.getByRole("checkbox", { name: /^Violate At most once/, checked: true }).waitFor();
+  await page.locator(".maker-length", { hasText: /^One activity, about/ }).waitFor();
   await page.getByLabel("Course title").fill("Week 5");
   await page.getByRole("button", { name: /^Link/ }).click();
   const { search: query, hash } = new URL(await page.getByRole("textbox", { name: "Link" }).inputValue());

@@ -75,7 +75,7 @@ pageTest("unfinished work survives its tab, and two tabs keep both attempts", { 
   await button(page, /^Remove: Lose .* Lyra$/).waitFor();
   for (const receiver of ["Vega", "Lyra"]) {
     await button(page, "Other versions").click();
-    await page.getByRole("menuitem").first().click();
+    await page.getByRole("menuitem", { name: /^Version from / }).first().click();
     await button(page, new RegExp(`^Remove: Lose .* ${receiver}$`)).waitFor();
   }
 

@@ -173,9 +173,12 @@ pub(super) fn menu(list: Rc<dyn Fn() -> Vec<Version>>, open: Rc<dyn Fn(String)>)
     let items = move || {
         let item = |(at, text): Version| {
             let open = Rc::clone(&open);
-            Item::new(say!("versions.item", time = time(at), n = text.lines().count()), move || {
-                open(text.clone());
-            })
+            // A single line is an encoded run or answer, whose length means nothing to the user.
+            let label = match text.lines().count() {
+                1 => say!("versions.plain-item", time = time(at)),
+                n => say!("versions.item", time = time(at), n),
+            };
+            Item::new(label, move || open(text.clone()))
         };
         list().into_iter().map(item).collect()
     };

@@ -81,6 +81,12 @@ fn searching_an_unsupported_scene_fails_with_a_list_of_supported_scenes() {
 }
 
 #[test]
+fn counterexample_of_one_step_is_described_in_the_singular() {
+    let answer = lightcone(&["search", "--program", "tests/system/verdicts/one-step.txt"]);
+    assert!(answer.out.contains("takes 1 step ("), "{}{}", answer.out, answer.err);
+}
+
+#[test]
 fn search_refuses_a_setting_whose_programs_it_cannot_check() {
     for (scene, culprit, other) in [
         ("answer-first", "protocol.recovery=on", "answer-first.reads=as-it-comes"),

@@ -12,7 +12,7 @@ use lightcone_app::hand_in::module::completed;
 use lightcone_app::next::PathItem;
 use lightcone_app::next::path::{self, PathPart};
 use lightcone_app::route::Route;
-use lightcone_app::{Model, Way, tiles, titles};
+use lightcone_app::{Model, Way, task_link, tiles, titles};
 use lightcone_course::lesson::syllabus::{self, Course, ModuleMarker, PARTS, Part, Recap, Topic};
 use lightcone_course::scenes::{self, RunSpec, sandbox};
 use lightcone_diagram::{Theme, emblem, icon, svg};
@@ -101,18 +101,23 @@ pub(crate) fn length(course: Course) -> String {
 }
 
 /// Returns a sentence with the number of lessons in `topics` and their total duration, including the other
-/// activities of the module's `parts`.
+/// activities of the module's `parts`. A Lab task counts as an activity.
 pub(crate) fn length_of(topics: &[&Topic], parts: &[PathPart]) -> String {
     // Add up the rounded durations, so that the total matches what the lessons show.
     let minutes: usize = topics.iter().map(|topic| syllabus::minutes([*topic])).sum();
     let others = parts.iter().flat_map(PathPart::other_activities);
     let others = Vec::from_iter(others.map(path::minutes));
     let minutes = minutes + others.iter().sum::<usize>();
-    match topics.len() {
-        1 if !others.is_empty() => say!("map.one-marked", others = others.len(), minutes),
-        all if !others.is_empty() => say!("map.marked", all, others = others.len(), minutes),
-        1 => say!("map.one-listed", minutes),
-        all => say!("map.listed", all, minutes),
+    let tasks = topics.iter().filter(|topic| task_link::is_task(topic.id)).count();
+    match (topics.len() - tasks, others.len() + tasks) {
+        (1, 0) => say!("map.one-listed", minutes),
+        (all, 0) => say!("map.listed", all, minutes),
+        (0, 1) => say!("map.one-activity", minutes),
+        (0, others) => say!("map.activities", others, minutes),
+        (1, 1) => say!("map.one-of-each", minutes),
+        (all, 1) => say!("map.one-other", all, minutes),
+        (1, others) => say!("map.one-marked", others, minutes),
+        (all, others) => say!("map.marked", all, others, minutes),
     }
 }
 

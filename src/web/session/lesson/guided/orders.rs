@@ -62,7 +62,7 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
             |state| matches!(state, State::Done(_, Searched::Counterexample { turns, .. }) if *turns != n),
         );
         match n {
-            1.. if has_other_length && is_shown.get() => format!("{result} {}", say!("orders.summarised", n)),
+            2.. if has_other_length && is_shown.get() => format!("{result} {}", say!("orders.summarised", n)),
             _ => result,
         }
     });
@@ -122,6 +122,10 @@ pub(super) fn result(search: Search, are_bounds_known: bool) -> String {
     let within = spaced(if are_bounds_known { "" } else { &bounds });
     let n = thousands(search.progress.get_untracked().0 as u64);
     match searched {
+        Searched::Counterexample { turns: 1, drawn: Some(drawn), .. } => {
+            say!("orders.broken-in-one", n = drawn, all = DRAWN)
+        }
+        Searched::Counterexample { turns: 1, .. } => say!("orders.found-in-one").to_owned(),
         Searched::Counterexample { turns, drawn: Some(drawn), .. } => {
             say!("orders.broken", steps = turns, n = drawn, all = DRAWN)
         }

@@ -90,12 +90,9 @@ fn cell(page: Page, title: &'static str, link: String, search: Search, opened: R
         State::Running => orders::progress(search),
         State::Done(_, Searched::Counterexample { run, claim, turns, .. }) => {
             let claim = el("b").text(&say!("searches.broken", claim = titles::claim(run.scene.id, claim)));
-            vec![
-                el("span")
-                    .class("is-bad")
-                    .child(claim)
-                    .child(el("small").text(&say!("searches.turns", turns))),
-            ]
+            let show =
+                if turns == 1 { say!("orders.show").to_owned() } else { say!("searches.turns", turns) };
+            vec![el("span").class("is-bad").child(claim).child(el("small").text(&show))]
         }
         State::Done(..) | State::Failed(_) => vec![el("small").text(&orders::result(search, false))],
     };
