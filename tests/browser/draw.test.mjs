@@ -312,7 +312,7 @@ pageTest("a paste into the text edits a diagram with a few lines, and never repl
   await keeps();
 });
 
-pageTest("a saved diagram can be renamed, deleted and restored", DRAW, async ({ page, expectAccessible }) => {
+pageTest("a saved diagram can be renamed and deleted", DRAW, async ({ page, expectAccessible }) => {
   const [first, second] = ["A -> B: first", "C -> D: second"];
   const sheet = dialog(page, "Your diagrams");
   const row = (nth) => sheet.getByRole("listitem").nth(nth);
@@ -322,19 +322,18 @@ pageTest("a saved diagram can be renamed, deleted and restored", DRAW, async ({ 
   await give(page, second);
   await choose(page, "Your diagrams", "Rename or delete…");
   await row(0).getByRole("textbox").fill("<b>Week 3");
+  page.once("dialog", (asked) => asked.accept());
   await button(row(1), "Delete").dblclick();
   await row(1).getByText("Deleted").waitFor();
   assert.equal((await saved(page)).length, 1);
   await expectAccessible();
   await page.keyboard.press("Escape");
   await button(page, "+ Lane").click();
-  await choose(page, "Your diagrams", "Rename or delete…");
-  await button(sheet, "Restore").click();
   await page.reload();
   await page.locator("#boot").waitFor({ state: "detached" });
   await button(page, "Your diagrams").click();
   const names = async () => (await page.getByRole("menuitem").allTextContents()).slice(1).map((name) => name.split(" · ")[0]);
-  await eventually.deepEqual(names, ["<b>Week 3", "Diagram with lanes A, B (events: 2)"]);
+  await eventually.deepEqual(names, ["<b>Week 3"]);
   await page.keyboard.press("Escape");
   await openSource(page);
   assert.doesNotMatch(await source(page), /Week/);

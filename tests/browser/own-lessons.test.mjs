@@ -81,7 +81,6 @@ pageTest("a dropped file gets the same lint report as in the CLI, and its HTML i
   await report.getByText("The lesson was not opened").waitFor();
   await page.keyboard.press("Escape");
   await page.getByText(`${markup} one burn`).waitFor();
-  // Its title differs, so the page asks first.
   page.once("dialog", (asked) => asked.accept());
   await drop(page, "wrong.md", RETRIES);
   await page.getByText("Kourou commands one burn").waitFor();

@@ -5,11 +5,13 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { code } from "./editor.mjs";
 import { pageTest } from "./harness.mjs";
+import { choose, openSource, source } from "./sketch.mjs";
 import { button, dialog, eventually, settled } from "./words.mjs";
 
 const LESSON = "# Ours\n\nscene: thruster\n\n## Ready? {#ready}\n\n- **Yes**\n- No\n\n```run\nuntil: 1 ms\n```\n";
 const HAND_IN = "lightcone-hand-in 1\nname Ada\nlesson homework\n- ready+ answer 1\nend\n";
 const TASK = "task-paxos-11800h1rqh549qfe6";
+const DIAGRAM = { "figure-1": "1\ndraw\ntitle Mine\nA -> B: first" };
 const EXAM = "#practice/exam/5/small/lamport,cut";
 
 /** Returns the options for a page at `hash`, whose storage has `items` at first. */
@@ -20,7 +22,8 @@ function at(hash, items = {}) {
 }
 
 const teach = (course) => at("#teach", { "made-course": course });
-const work = (page) => page.evaluate(() => Object.entries(localStorage).filter(([name]) => /own-|made-course|exam-/.test(name)).sort());
+const work = (page) => page.evaluate(() => Object.entries(localStorage).filter(([name]) => /own-|made-course|exam-|figure-/.test(name)).sort());
+const menuNames = async (page) => (await page.getByRole("menuitem").allTextContents()).map((name) => name.split(" · ")[0]);
 const stamp = (page) => page.getByRole("textbox", { name: /^Timestamp of/ }).and(page.locator(":read-write")).first();
 
 /** Drops `files` on *Teach*, once its scripts have loaded. */
@@ -101,6 +104,29 @@ const CASES = {
     await chooseVersion(page);
     await eventually.equal(() => stamp(page).inputValue(), "7");
   }],
+  OpenProgram: [at("#sandbox", { "program-1": "1\nsandbox\n// Mine" }), async ({ page }) => {
+    await eventually.equal(() => code(page).text(), "// Mine");
+    await button(page, "Examples").click();
+    await page.getByRole("menuitem").first().click();
+    await eventually.notEqual(() => code(page).text(), "// Mine");
+    await code(page).fill("// Edited example");
+    await page.reload();
+    await button(page, "Your programs").click();
+    await eventually.deepEqual(() => menuNames(page), ["Edited example", "Mine"]);
+  }],
+  OpenDiagram: [at("#draw", DIAGRAM), async ({ page }) => {
+    await choose(page, "Examples", "Group chat");
+    await openSource(page);
+    await eventually.ok(async () => !(await source(page)).includes("Mine"));
+    await code(page).fill("title Edited example\nA -> B: second");
+    await page.reload();
+    await button(page, "Your diagrams").click();
+    await eventually.ok(async () => (await menuNames(page)).includes("Mine"));
+  }],
+  DeleteDiagram: [at("#draw", DIAGRAM), async ({ page }) => {
+    await choose(page, "Your diagrams", "Rename or delete…");
+    await asks(page, /^Delete “Mine”/, () => button(dialog(page, "Your diagrams"), "Delete").click());
+  }],
   ClearExamAnswer: [at(EXAM), async ({ page }) => {
     await stamp(page).press("7");
     await button(page, "1. Lamport clocks, answered").waitFor();
@@ -122,7 +148,15 @@ const CASES = {
     await page.keyboard.press("Escape");
     await page.evaluate(() => (location.hash = "#course"));
     await page.locator(".maker-title").waitFor({ state: "hidden" });
-    await asks(page, /your lesson “Newer”/, () => dropAnywhere(page, { "homework.md": LESSON }));
+    await asks(page, /your lesson “Newer”/, () => dropAnywhere(page, { "homework.md": LESSON.replace("Ours", "Newer").replace("Ready", "Set") }));
+    await dialog(page, "Lesson file check").waitFor();
+    await page.keyboard.press("Escape");
+    // This tab has not loaded what another tab has stored since.
+    await page.evaluate((text) => {
+      const key = Object.keys(localStorage).find((key) => key.endsWith("own-lesson-homework"));
+      localStorage[key.replace("homework", "later")] = text;
+    }, LESSON.replace("Ours", "Other tab"));
+    await asks(page, /your lesson “Other tab”/, () => dropAnywhere(page, { "later.md": LESSON }));
   }],
   ReplaceBuiltInLesson: [at("#teach"), ({ page }) => asks(page, /built-in lesson/, () => drop(page, { "raft.md": LESSON }))],
   RemoveLesson: [at("#teach"), async ({ page }) => {

@@ -1,15 +1,14 @@
 //! The list of actions that replace or remove something that a user made, and the safeguard of each.
 //!
 //! Such an action calls [`permit`] first, which keeps the previous version or asks. `tests/browser/replacing.test.mjs`
-//! tries every variant. Programs and diagrams need no entry, because opening another one leaves their
-//! [`drafts`](super::drafts) in place, and Draw can restore a deleted one.
+//! tries every variant.
 
 use lightcone_app::storage_keys::Key;
 use web_sys::Event;
 
 use crate::kit::prelude::*;
-use crate::kit::versions;
 use crate::kit::words::say;
+use crate::kit::{drafts, versions};
 
 /// An action that replaces or removes a user's work. A key and a text are the work that is about to be lost.
 #[derive(Clone, Copy)]
@@ -24,6 +23,12 @@ pub(crate) enum Replacement<'a> {
     UnsentCode(&'a Key, &'a str),
     /// *Clear* empties the answer to a practice problem.
     ClearAnswer(&'a Key, &'a str),
+    /// An example, a link, an earlier draft or *Start over* replaces the program in an editor with `new`.
+    OpenProgram { editor_id: &'a str, new: &'a str },
+    /// An example, a link, a paste, a saved diagram or *Clear* replaces the diagram in Draw with `new`.
+    OpenDiagram { new: &'a str },
+    /// *Delete* removes the saved diagram with this name.
+    DeleteDiagram(&'a str),
     /// *Clear* empties an answer in a mock exam.
     ClearExamAnswer,
     /// Retaking a mock exam erases its answers and its result.
@@ -50,9 +55,10 @@ pub(crate) enum Replacement<'a> {
     LeaveReport(&'a Event),
 }
 
-/// Keeps the work under *Other versions*, or asks the user. Returns whether the action may go ahead.
+/// Keeps the work as a draft or under *Other versions*, or asks the user. Returns whether the action may go ahead.
+#[expect(clippy::inline_always, reason = "each screen then downloads only the safeguards of its own actions")]
+#[inline(always)]
 pub(crate) fn permit(action: Replacement<'_>) -> bool {
-    let ask = |question: &str| window().confirm_with_message(question) == Ok(true);
     match action {
         Replacement::ExerciseCode(key, text)
         | Replacement::OtherTab(key, text)
@@ -62,6 +68,15 @@ pub(crate) fn permit(action: Replacement<'_>) -> bool {
             versions::set_aside(key, text);
             true
         }
+        Replacement::OpenProgram { editor_id, new } => {
+            drafts::open(editor_id, new);
+            true
+        }
+        Replacement::OpenDiagram { new } => {
+            drafts::resume(drafts::DRAW, new);
+            true
+        }
+        Replacement::DeleteDiagram(title) => ask(&say!("figure.delete-asks", title)),
         Replacement::ClearExamAnswer => ask(say!("exam.clear-asks")),
         Replacement::RetakeExam => ask(say!("exam.anew-asks")),
         Replacement::RemoveExam(title) => ask(&say!("room.remove-asks", title)),
@@ -81,4 +96,8 @@ pub(crate) fn permit(action: Replacement<'_>) -> bool {
             false
         }
     }
+}
+
+fn ask(question: &str) -> bool {
+    window().confirm_with_message(question) == Ok(true)
 }

@@ -20,7 +20,6 @@ use self::export::Notice;
 use self::surface::Surface;
 use crate::kit::dom;
 use crate::kit::double_tap::FirstTap;
-use crate::kit::drafts::Draft;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::menu::{Item, menu_button};
 use crate::kit::prelude::*;
@@ -38,8 +37,6 @@ pub(crate) struct DrawScreen {
     makes_problem: RwSignal<bool>,
     /// Whether the dialog for renaming and deleting saved figures is open.
     is_organising: RwSignal<bool>,
-    /// The saved figures that were deleted since the page loaded, which the user can still bring back.
-    deleted: StoredValue<Vec<Draft>>,
     notice: RwSignal<Option<Notice>>,
     logs: logs::Logs,
     /// The last tap on *Run*.
@@ -63,7 +60,6 @@ impl DrawScreen {
             shows_source: RwSignal::new(false),
             makes_problem: RwSignal::new(false),
             is_organising: RwSignal::new(false),
-            deleted: StoredValue::new(Vec::new()),
             notice: RwSignal::new(None),
             logs: logs::Logs::new(),
             run_tap,

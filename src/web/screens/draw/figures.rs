@@ -13,6 +13,7 @@ use crate::kit::drafts::{self, DRAW, Draft};
 use crate::kit::el::{El, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::words::say;
 use crate::kit::{dom, menu, restores, storage};
 
@@ -51,7 +52,7 @@ impl DrawScreen {
                 let mut is_replaced = false;
                 self.editor.update(|editor| is_replaced = editor.open_linked(&linked));
                 if is_replaced {
-                    drafts::resume(DRAW, &self.saved());
+                    permit(Replacement::OpenDiagram { new: &self.saved() });
                 }
             }
         });
@@ -85,7 +86,7 @@ impl DrawScreen {
                     if let Some(original) = original {
                         drafts::adopt(DRAW, (js_sys::Date::now() as u64).saturating_sub(1), &original);
                     }
-                    drafts::resume(DRAW, &source);
+                    permit(Replacement::OpenDiagram { new: &source });
                 }
                 let is_readable = |editor: &Editor| editor.is_readable() || report::history(editor).is_some();
                 if drafts::is_saved(DRAW) || self.editor.with_untracked(is_readable) {
@@ -140,7 +141,7 @@ impl DrawScreen {
     /// restores it.
     pub(super) fn switch_figure(self, change: impl FnOnce(&mut Editor)) {
         self.editor.update(change);
-        drafts::resume(DRAW, &self.saved());
+        permit(Replacement::OpenDiagram { new: &self.saved() });
         self.leave_link();
     }
 
@@ -163,12 +164,11 @@ impl DrawScreen {
         let open = move |source: String| self.switch_figure(|editor| editor.replace(&source));
         let items = move || {
             let saved = drafts::items(DRAW, name, open);
-            if saved.is_empty() && self.deleted.with_value(Vec::is_empty) {
+            if saved.is_empty() {
                 return saved;
             }
-            let mut items =
-                vec![menu::Item::new(say!("figure.organise"), move || self.is_organising.set(true))];
-            items.extend((!saved.is_empty()).then_some(menu::Item::Line));
+            let organise = menu::Item::new(say!("figure.organise"), move || self.is_organising.set(true));
+            let mut items = vec![organise, menu::Item::Line];
             items.extend(saved);
             items
         };

@@ -10,6 +10,7 @@ use crate::kit::double_tap::once;
 use crate::kit::drafts::{self, DRAW, Draft};
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::words::say;
 
 const ID: &str = "your-diagrams";
@@ -19,21 +20,20 @@ pub(super) fn dialog(drawing: DrawScreen) -> El {
     let is_open = drawing.is_organising;
     is_open.set(false);
     let content = move || {
-        let saved = drafts::distinct(DRAW).into_iter().map(|draft| row(drawing, draft, false));
-        let deleted = drawing.deleted.get_value().into_iter().map(|draft| row(drawing, draft, true));
+        let saved = drafts::distinct(DRAW).into_iter().map(|draft| row(drawing, draft));
         let body = el("div")
             .class("sheet-body")
             .child(el("p").class("muted small").text(say!("figure.organise-hint")))
-            .child(el("ul").class("draw-saved").children(saved).children(deleted));
+            .child(el("ul").class("draw-saved").children(saved));
         vec![dialog::head(ID, say!("figure.earlier")), body]
     };
     dialog::sheet(ID, move || is_open.get(), move || is_open.set(false), content)
 }
 
-/// Builds a figure's row. The row of a deleted figure stays, so that the same button can bring it back.
-fn row(drawing: DrawScreen, draft: Draft, is_deleted: bool) -> El {
+/// Builds a figure's row. The row of a deleted figure stays, so that the focus and the other rows stay in place.
+fn row(drawing: DrawScreen, draft: Draft) -> El {
     let (shown, time) = (name(&draft), draft.time());
-    let (draft, is_deleted) = (StoredValue::new(draft), RwSignal::new(is_deleted));
+    let (draft, is_deleted) = (StoredValue::new(draft), RwSignal::new(false));
     let field = el("input")
         .attrs(&[("type", "text"), ("autocomplete", "off"), ("value", &shown)])
         .attr("aria-label", &say!("figure.name-of", time))
@@ -42,23 +42,19 @@ fn row(drawing: DrawScreen, draft: Draft, is_deleted: bool) -> El {
         .on("input", move |event: Event| {
             draft.update_value(|draft| rename(drawing, draft, event_target_value(&event).trim()));
         });
-    let toggle = move || {
+    let delete = move || {
         let draft = draft.get_value();
-        if is_deleted.get_untracked() {
-            draft.store();
-            drawing.deleted.update_value(|all| all.retain(|other| other.text != draft.text));
-        } else {
+        if !is_deleted.get_untracked() && permit(Replacement::DeleteDiagram(&name(&draft))) {
             draft.delete();
-            drawing.deleted.update_value(|all| all.push(draft));
+            is_deleted.set(true);
         }
-        is_deleted.update(|is_deleted| *is_deleted = !*is_deleted);
     };
-    let action =
-        move || if is_deleted.get() { say!("figure.undelete") } else { say!("figure.delete") }.to_owned();
     let state = move || if is_deleted.get() { say!("figure.deleted") } else { &time }.to_owned();
     el("li").children([
         field,
-        once(button("", toggle)).text_by(action),
+        once(button("", delete))
+            .flag_by("aria-disabled", move || is_deleted.get())
+            .text(say!("figure.delete")),
         el("small").class("muted").attr("role", "status").text_by(state),
     ])
 }

@@ -10,6 +10,7 @@ use crate::kit::drafts;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::words::say;
 
 pub(super) fn view(table: GameHandle) -> Vec<El> {
@@ -61,7 +62,7 @@ pub(super) fn view(table: GameHandle) -> Vec<El> {
     });
     let given = spec.given.text.clone();
     let open = move |new: String| {
-        drafts::open(&table.editor_id(), &new);
+        permit(Replacement::OpenProgram { editor_id: &table.editor_id(), new: &new });
         table.change(|game| game.set_own(&new));
         text.set(new);
     };

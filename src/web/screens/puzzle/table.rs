@@ -12,6 +12,7 @@ use wasm_bindgen_futures::spawn_local;
 use crate::kit::dom::{self, REDUCED_MOTION};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::words::say;
 use crate::kit::{drafts, interpreter, panic};
 
@@ -86,7 +87,9 @@ impl GameHandle {
     /// Creates a handle to `game`, which lives as long as the calling view.
     pub(crate) fn new(mut game: Game, hooks: Hooks) -> Self {
         game.set_calm(dom::matches(REDUCED_MOTION));
-        game.own().into_iter().for_each(|text| drafts::open(&hooks.draft_id, text));
+        if let Some(new) = game.own() {
+            permit(Replacement::OpenProgram { editor_id: &hooks.draft_id, new });
+        }
         load_draft(&mut game, &hooks.draft_id);
         let (game, changes) = (StoredValue::new_local(game), RwSignal::new(0));
         let shown = Memo::new(move || {

@@ -23,6 +23,7 @@ use wasm_bindgen_futures::spawn_local;
 use crate::kit::el::{El, button, el};
 use crate::kit::menu::{self, Item};
 use crate::kit::prelude::*;
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::words::say;
 use crate::kit::{dialog, dom, drafts, interpreter, texts};
 use crate::session::lab::free_play;
@@ -101,7 +102,7 @@ pub(crate) fn follow_link(page: Page, link: String, text: String, follow: fn(Pag
         UNRUN.set(interpreter::failure(text).map(|_| link));
         if !page.is_embedded {
             // The learner owns the program from now on, so a reload must not restore the link's version.
-            drafts::open(ID, unrun::text_of(text));
+            permit(Replacement::OpenProgram { editor_id: ID, new: unrun::text_of(text) });
             address::clear_fragment();
             page.opened_from.set(String::new());
             guided::show(page, is_guided);
@@ -196,7 +197,7 @@ pub(crate) fn beside_step(page: Page, is_edited: bool) -> Vec<El> {
     let editor_id = page.read(|model| editor::draft_key(page, model));
     let others = editor_id.map(|id| drafts::others(id, editor.text, move |text| editor.open(text)));
     let take_along = move || {
-        drafts::open(ID, &editor.text.get_untracked());
+        permit(Replacement::OpenProgram { editor_id: ID, new: &editor.text.get_untracked() });
         page.send(Msg::Pause);
         page.change(Model::open_sandbox);
     };

@@ -100,7 +100,7 @@ pub(crate) fn show_unusable(page: Page, files: Vec<OwnFile>) {
 }
 
 /// Stores the usable `files`. A course list goes into the *Make a course* panel, as does any lesson dropped on the
-/// *Teach* page. There, the teacher is asked before anything is replaced. A single lesson dropped elsewhere is
+/// *Teach* page. The teacher is asked before their own work is replaced. A single lesson dropped elsewhere is
 /// opened immediately. Files that are dropped on a grading report serve only that report.
 pub(crate) async fn take(page: Page, files: Vec<OwnFile>) {
     if open_report::add(page, for_report(&files)) {
@@ -119,14 +119,13 @@ pub(crate) async fn take(page: Page, files: Vec<OwnFile>) {
             Content::List(_) => notices.push(say!("own.draft-kept", file = name)),
             Content::Lesson(id, text) => {
                 if let Some(title) = replaced_title(id, &text).await {
-                    let is_built_in = site::is_built_in(id) && !storage::site::owns(id);
+                    let is_built_in =
+                        site::is_built_in(id) && !storage::site::owns(id) && dropped::latest(id).is_none();
                     let action = match is_built_in {
                         true => Replacement::ReplaceBuiltInLesson { file: &name, title: &title },
                         false => Replacement::ReplaceLesson { file: &name, title: &title },
                     };
-                    // Elsewhere, a lesson with the same title is its author's next version.
-                    let is_other_lesson = !is_built_in && title != Outline::of(&text).title;
-                    if (is_for_maker || is_other_lesson) && !permit(action) {
+                    if (is_for_maker || !is_built_in) && !permit(action) {
                         notices.push(say!("own.not-added", file = name, title));
                         continue;
                     }
@@ -183,6 +182,9 @@ fn may_replace_draft(list: &List) -> bool {
 /// Returns the title of the lesson that a file with this `id` and `text` would replace. Returns `None` if there is
 /// no such lesson, or it has the same source.
 async fn replaced_title(id: &str, text: &str) -> Option<String> {
+    if let Some(stored) = dropped::latest(id) {
+        return (stored != text).then(|| Outline::of(&stored).title);
+    }
     if !site::is_built_in(id) && library::known(id).is_none() {
         return None;
     }

@@ -53,6 +53,11 @@ pub(crate) fn text(id: &str) -> Option<String> {
     TEXTS.with_borrow(|all| all.iter().find(|(known, _)| *known == id).map(|(_, text)| text.clone()))
 }
 
+/// Like [`text`], but reads the storage, where another tab may have added or replaced the lesson.
+pub(crate) fn latest(id: &str) -> Option<String> {
+    storage::setting(&OWN_LESSON.of(id))
+}
+
 /// Stores the source text of a lesson file that the user dropped or picked.
 pub(crate) fn keep(id: &'static str, text: String) {
     storage::set_setting(&OWN_LESSON.of(id), &text);

@@ -16,6 +16,7 @@ use crate::kit::code_field::{self, CodeField, scroll};
 use crate::kit::el::{El, button, el, follow, with_inline_code};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::words::say;
 use crate::kit::{dom, drafts, interpreter, judge};
 use crate::session::page::Page;
@@ -130,7 +131,9 @@ impl Editor {
     }
 
     fn show(self, text: String) {
-        self.draft_key.with_value(|place| place.iter().for_each(|place| drafts::open(place, &text)));
+        if let Some(editor_id) = &self.draft_key.get_value() {
+            permit(Replacement::OpenProgram { editor_id, new: &text });
+        }
         self.set(text);
         self.replaced.notify();
     }
