@@ -9,7 +9,7 @@
  * @property {string} judge the name of the judge module, which contains the interpreter
  * @property {Record<string, string[]>} chunks the names of each split point's chunks
  * @property {Record<string, number>} sizes the size of each module and chunk, in bytes
- * @property {Record<string, number>} checksums the checksum of each module and chunk. A development build lacks some
+ * @property {Record<string, number>} checksums the Adler-32 checksum of each module and chunk. A development build lacks some
  * @property {Record<string, string[]>} texts the text files that a route needs, keyed by its first segment
  * @property {string[]} lessons the ids of the built-in lessons
  * @property {string[]} interpreted the ids of the protocols that need the interpreter
@@ -94,8 +94,10 @@
   }
 
   /**
-   * Reads a response to its end, and returns whether it has the file's checksum, if any. `crypto.subtle` is missing on
-   * HTTP sites, and the `integrity` option of `fetch` would hide the progress.
+   * Reads a response to its end, and returns whether it has the file's checksum, if any.
+   *
+   * No platform call fits: `crypto.subtle` is missing on HTTP sites, and the `integrity` option of `fetch` withholds
+   * the body until it ends, which hides both progress and stalls. Adler-32 is the shortest standard checksum to write.
    *
    * @param {string} name
    * @param {Response} answer
@@ -103,13 +105,14 @@
   async function read(name, answer) {
     const reader = answer.body?.getReader();
     const isChecked = name in checksums;
-    let hash = 0x811c9dc5;
+    let sum = 1;
+    let sumOfSums = 0;
     for (let piece, bytes = 0; (piece = (await reader?.read())?.value); ) {
       received.set(name, (bytes += piece.length));
       lastProgress = performance.now();
-      for (let at = 0; isChecked && at < piece.length; at++) hash = Math.imul(hash ^ piece[at], 0x01000193);
+      for (let at = 0; isChecked && at < piece.length; at++) sumOfSums += sum = (sum + piece[at]) % 65521;
     }
-    return !isChecked || hash >>> 0 === checksums[name];
+    return !isChecked || (sumOfSums % 65521) * 65536 + sum === checksums[name];
   }
 
   /**

@@ -84,17 +84,19 @@
   /**
    * Builds a download in the `packer` worker.
    * @param {unknown[]} request
-   * @param {string} absent the fallback error message if the worker does not start
+   * @param {string} absent the error message if the worker does not start
    * @returns {Promise<Uint8Array<ArrayBuffer>>}
    */
   function packed(request, absent) {
     const worker = new Worker(`./packer.js${BUILD}`, { type: "module" });
     return new Promise((done, failed) => {
+      let isReady = false;
       worker.onerror = (event) => {
         event.preventDefault();
-        failed(new Error(event.message || absent));
+        failed(new Error(isReady ? event.message : absent));
       };
       worker.onmessage = () => {
+        isReady = true;
         worker.onmessage = ({ data }) => (typeof data === "string" ? failed(new Error(data)) : done(data));
         worker.postMessage(request);
       };

@@ -3,8 +3,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { code } from "./editor.mjs";
 import { firstUnlessExtended } from "./extended.mjs";
 import { BLANK, DIST, pageTest } from "./harness.mjs";
+import { openSource } from "./sketch.mjs";
 import { button, eventually, started } from "./words.mjs";
 
 /** Runs in the page. Turns on data-saver mode, so that no prefetch precedes a test's route. */
@@ -88,21 +90,58 @@ for (const [file, hash, shown] of firstUnlessExtended([
   });
 }
 
-pageTest("a module with damaged data is downloaded again, and then reported", VISITOR, async ({ context, another }) => {
-  let requests = 0;
-  await context.route(JUDGE, (route) => {
-    requests += 1;
+/** Serves the module `file` with one wrong bit. Returns the list of its requests, which fills. */
+async function damage(context, file) {
+  const requests = [];
+  await context.route(file, (route) => {
+    requests.push(route.request());
     const body = readFileSync(join(DIST, route.request().url().split("/").at(-1)));
     // A change of this text leaves the module valid.
     body[body.lastIndexOf("overflow")] ^= 1;
     assert.ok(WebAssembly.validate(body));
     return route.fulfill({ contentType: "application/wasm", body });
   });
+  return requests;
+}
+
+pageTest("a module with damaged data is downloaded again, and then reported", VISITOR, async ({ context, another }) => {
+  const requests = await damage(context, JUDGE);
   const page = await another({ hash: "#home/raft", waitFor: RUN });
   await goTo(page, "#home/paxos");
   await retry(context, page, JUDGE, "Could not load the interpreter");
   await eventually.match(() => title(page), /Paxos/);
-  assert.equal(requests, 2);
+  assert.equal(requests.length, 2);
+});
+
+pageTest("a damaged reader is downloaded again, and then reported", VISITOR, async ({ context, another }) => {
+  const requests = await damage(context, /\/reader-\w+\.wasm/);
+  const page = await another({ hash: "#draw", waitFor: ".sketch" });
+  await (await openSource(page)).fill("a->>b: hello\n{");
+  await page.getByText("The log parser could not be loaded").waitFor();
+  assert.ok(requests.length >= 2);
+});
+
+pageTest("a damaged packer is downloaded again, and then reported", VISITOR, async ({ context, another }) => {
+  const requests = await damage(context, /\/packer-\w+\.wasm/);
+  const page = await another({ hash: "#write=lamport" });
+  await button(page, "Download as a Cargo project").click();
+  await page.getByText("The download could not be prepared").waitFor();
+  assert.equal(requests.length, 2);
+});
+
+pageTest("a link that holds a program keeps its address until the interpreter arrives", VISITOR, async ({ context, another }) => {
+  const first = await another({ hash: "#sandbox" });
+  await code(first).fill(`// Linked\n${await code(first).text()}`);
+  await button(first, "Share").click();
+  const { hash } = new URL(await first.getByRole("textbox", { name: "Link", exact: true }).inputValue());
+  await first.evaluate(() => localStorage.clear());
+  await first.close();
+  await context.route(JUDGE, refuse);
+  const page = await another({ hash, waitFor: null });
+  await card(page).getByText("Could not load the interpreter").waitFor();
+  assert.equal(hashOf(page), hash);
+  await retry(context, page, JUDGE, "Could not load");
+  await eventually.match(() => code(page).text(), /^\/\/ Linked/);
 });
 
 pageTest("a teacher's lesson that the server fails to send is not a broken link", VISITOR, async ({ context, another }) => {

@@ -197,7 +197,9 @@ fn build(form: BuildMode, base: Option<&BaseUrl>) -> TaskResult<Page> {
     let mut workers = Vec::new();
     for (name, module) in WORKER_SCRIPTS.into_iter().zip([reader, judge, packer]) {
         let program = put_module(&mut files, minifier, module)?;
-        files.put(name, program.worker());
+        // The judge gets its module from the page's loader, which has checked it.
+        let integrity = (name != "judge.js").then(|| html::integrity(&files.0[&program.wasm]));
+        files.put(name, program.worker(integrity.as_deref()));
         workers.push((name, program));
     }
     let (_, judge) = &workers[1];

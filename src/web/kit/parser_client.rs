@@ -102,7 +102,8 @@ fn prepare() {
 
 fn start() -> Option<Reader> {
     let worker = WorkerClient::start(SCRIPT, "")?;
-    let ready = worker.next_message(why_lost);
+    // Until the worker is ready, its errors are about its download.
+    let ready = worker.next_message(|_| why_lost(WorkerFailure::Absent));
     Some(Reader { worker, ready, is_warm: false })
 }
 

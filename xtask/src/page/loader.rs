@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use adler2::adler32_slice;
 use serde_json::json;
 
 use super::files::Files;
@@ -29,11 +30,6 @@ fn texts(files: &Files, name: &str) -> Vec<String> {
     files.0.keys().filter(is_needed).cloned().collect()
 }
 
-/// Returns the 32-bit FNV-1a hash of `content`, which `www/loader.js` computes during a download.
-fn checksum(content: &[u8]) -> u32 {
-    content.iter().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193))
-}
-
 /// Builds the page's inline start-up script from `www/loader.js`, its manifest, and `www/start.js`.
 ///
 /// # Errors
@@ -50,7 +46,7 @@ pub fn script(files: &Files, main: &Program, judge: &Program, is_release: bool) 
         "judge": judge.wasm,
         "chunks": BTreeMap::from(POINTS.map(|point| (point, chunks(files, point)))),
         "sizes": BTreeMap::from_iter(modules.map(|(name, content)| (name, content.len()))),
-        "checksums": BTreeMap::from_iter(checked.map(|(name, content)| (name, checksum(content)))),
+        "checksums": BTreeMap::from_iter(checked.map(|(name, content)| (name, adler32_slice(content)))),
         "texts": BTreeMap::from(["play", "step"].map(|name| (name, texts(files, name)))),
         "lessons": Vec::from_iter(lessons),
         "interpreted": Vec::from_iter(protocols::all().into_iter().filter(|it| it.is_interpreted).map(|it| it.id)),

@@ -167,12 +167,19 @@ impl Program {
     /// Generates a script that starts this binary in a web worker. By default, the script fetches the
     /// WebAssembly module. If the worker was created with a `name`, it waits for the page to send the
     /// compiled module instead.
-    pub fn worker(&self) -> String {
+    ///
+    /// With an `integrity` hash, the browser checks the download, and a failed one is repeated without the cache.
+    pub fn worker(&self, integrity: Option<&str>) -> String {
         let Self { script, wasm } = self;
+        let mut source = format!("new URL(\"{wasm}\", import.meta.url)");
+        if let Some(hash) = integrity {
+            let fetch = |cache| format!("fetch({source}, {{ integrity: \"{hash}\", cache: \"{cache}\" }})");
+            source = format!("{}.catch(() => {})", fetch("default"), fetch("reload"));
+        }
         format!(
             "import load from \"./{script}\";\n\
              const start = (module) => load({{ module_or_path: module }}).catch({RETHROW});\n\
-             if (!self.name) start(new URL(\"{wasm}\", import.meta.url));\n\
+             if (!self.name) start({source});\n\
              else onmessage = ({{ data }}) => {{ onmessage = null; start(data); }};\n"
         )
     }
