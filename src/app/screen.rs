@@ -59,7 +59,9 @@ pub use pictured::{Charted, charted, tally};
 pub use played::{First, firsts, is_cut_of_step, odds_asked, score};
 pub use program::{StepLines, excerpt, handler, has_held, step_lines};
 pub use quiz::{QuizView, quiz, quiz_marks, quiz_needs};
-pub use searches::{SearchOffer, run_link, search_board, search_offer, sentences, sentences_told};
+pub use searches::{
+    SearchOffer, is_search_refused, run_link, search_board, search_offer, sentences, sentences_told,
+};
 pub use searches::{chosen_sentence, sentence_before, story};
 pub use second::{SecondView, second};
 pub use sight::{Eyes, is_visible, listed_count, listed_events, visible_count, visible_events};

@@ -75,6 +75,14 @@ pageTest("all orders are searched for one that breaks a claim, and the shortest 
   await expectAccessible();
 });
 
+pageTest("a search that cannot check the selected programs says so, and is not offered", { guided: true }, async ({ page }) => {
+  const body = "# Own\n\nscene: answer-first\n\n## Search {#it}\n\nTry it.\n\n```run\nset: protocol.recovery = on\nsearch: causes-first\nuntil: the end\n```\n";
+  await page.route(/\/lessons\/own\.md/, (route) => route.fulfill({ body }));
+  await page.evaluate(() => (location.hash = "#own/it"));
+  await page.getByText("The search cannot check the programs").waitFor();
+  assert.equal(await button(page, "Search all orderings").count(), 0);
+});
+
 if (ALL) pageTest("in the Lab the search stands below the lesson", { released: ["d223fa9d/promises"] }, async ({ page }) => {
   await tab(page, "Lesson");
   await scene(page, "promises");

@@ -23,9 +23,9 @@ pub struct SearchOffer {
     pub invariant: Option<(&'static str, &'static str)>,
 }
 
-/// Returns the counterexample search that the user can start, if any. A lesson step offers its search only
-/// when no question is open. The Lab and the sandbox offer the scene's search.
-pub fn search_offer(model: &Model) -> Option<SearchOffer> {
+/// Returns the run for which a search is on offer. A lesson step offers its search only when no question is open.
+/// The Lab and the sandbox offer the scene's search.
+fn run_to_search(model: &Model) -> Option<RunSpec> {
     let scene = model.scene();
     let is_offered = match Subject::of(model) {
         Subject::Scene { .. } if model.guide().is_shown => {
@@ -35,7 +35,18 @@ pub fn search_offer(model: &Model) -> Option<SearchOffer> {
         Subject::Log { .. } => false,
     };
     // A program with a workload uses *Submit* instead.
-    let run = (is_offered && model.workload().is_none()).then(|| model.searched_run())?;
+    (is_offered && model.workload().is_none()).then(|| model.searched_run())
+}
+
+/// Returns whether the search is withheld because it cannot check the programs that the settings select.
+pub fn is_search_refused(model: &Model) -> bool {
+    let Some(orders) = every_order::of(model.scene()) else { return false };
+    run_to_search(model).is_some_and(|run| orders.run(&run).is_err())
+}
+
+/// Returns the counterexample search that the user can start, if any.
+pub fn search_offer(model: &Model) -> Option<SearchOffer> {
+    let (scene, run) = (model.scene(), run_to_search(model)?);
     let Some(orders) = every_order::of(scene) else {
         return Some(SearchOffer { link: search_link(run), invariant: None });
     };
