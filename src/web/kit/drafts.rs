@@ -46,8 +46,7 @@ impl Draft {
         Some(Self { id: id.to_owned(), at, editor_id: editor_id.to_owned(), text: text.to_owned() })
     }
 
-    /// Writes the draft to storage, which brings it back if it was deleted.
-    pub(crate) fn store(&self) {
+    fn store(&self) {
         let Self { id, at, editor_id, text } = self;
         storage::set_setting(&family(editor_id).of(id), &format!("{}\n{editor_id}\n{text}", *at as u64));
     }

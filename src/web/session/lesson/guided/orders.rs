@@ -18,6 +18,7 @@ use crate::session::pictures::diagram::narration;
 pub(crate) fn search(page: Page) -> El {
     // Different settings mean a different search, so the controls are rebuilt.
     let offer = page.slow_part(screen::search_offer);
+    let is_refused = page.slow_part(screen::is_search_refused);
     let is_narrated = page.part(|model| !screen::sentences(model).is_empty());
     let is_stale = Memo::new(move || page.is_program_stale.get());
     el("div")
@@ -28,6 +29,7 @@ pub(crate) fn search(page: Page) -> El {
                 vec![el("div").class("orders-row").child(disabled)]
             }
             Some(offer) => offered(page, offer),
+            None if is_refused.get() => vec![el("p").class("claim").text(say!("orders.refused"))],
             None => Vec::new(),
         })
         .shows_if(move || is_narrated.get(), move || vec![narration::list(page, false)])
