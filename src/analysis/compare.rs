@@ -8,6 +8,7 @@
 //!
 //! Two actions match if they have the same kind and label and, for messages, the same sender, receiver and
 //! sequence number. Times and clock readings are ignored. Nodes are matched by name.
+//! For runs that share a time axis, [`Comparison::in_time`] matches by time instead of by sequence number.
 //!
 //! Must not depend on how the runs were produced or how they are shown.
 
@@ -19,6 +20,7 @@ pub use task::ComparisonTask;
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Trace;
 
+use self::acts::Matching;
 use crate::Frontier;
 
 /// Whether an event has an identical, a similar or no counterpart in another run.
@@ -31,6 +33,16 @@ pub enum Standing {
     /// The event has no counterpart in the other run.
     #[default]
     Unique,
+}
+
+impl Standing {
+    /// Returns the matching event of the other run, whatever its causal past.
+    pub fn counterpart(self) -> Option<EventId> {
+        match self {
+            Self::Same(event) | Self::Alike(event) => Some(event),
+            Self::Unique => None,
+        }
+    }
 }
 
 /// An event-by-event comparison of two runs, called left and right.
@@ -57,12 +69,14 @@ pub struct Divergence {
 impl Comparison {
     /// Compares two traces up to their current positions. [`ComparisonTask`] does this incrementally.
     pub fn of(left: &Trace, right: &Trace) -> Self {
-        let mut task = ComparisonTask::new(left, right);
-        loop {
-            if let Some(comparison) = task.step(left, right, usize::MAX) {
-                return comparison;
-            }
-        }
+        ComparisonTask::new(left, right).complete(left, right)
+    }
+
+    /// Compares two traces like [`Self::of`], but matches only actions that happen within an
+    /// [`INSTANT`](crate::dots::INSTANT) of each other. Sequence numbers are ignored, so an extra message does not
+    /// affect the later ones on its channel.
+    pub fn in_time(left: &Trace, right: &Trace) -> Self {
+        ComparisonTask::matching(left, right, Matching::Time).complete(left, right)
     }
 
     fn new(left: &Trace, right: &Trace) -> Self {
@@ -96,6 +110,15 @@ impl Comparison {
     pub fn divergence(&self) -> Option<Divergence> {
         let Divergence { left, right } = self.first;
         (left.is_some() || right.is_some()).then_some(self.first)
+    }
+
+    /// Returns each run's first event for which `differs` is true. Its arguments are the run (0 for the left
+    /// one), the event and its standing. It is not called for a run's later events.
+    pub fn first_difference(&self, differs: &dyn Fn(usize, EventId, Standing) -> bool) -> Divergence {
+        let first = |run: usize, all: &[Standing]| {
+            (0..all.len() as u32).map(EventId).find(|event| differs(run, *event, all[event.index()]))
+        };
+        Divergence { left: first(0, &self.left), right: first(1, &self.right) }
     }
 
     /// Counts the events that differ between the runs. Returns
@@ -151,6 +174,18 @@ mod tests {
         assert!(left.events().all(|event| comparison.left(event) == Standing::Same(event)));
         let causality = Causality::of(&left);
         assert_eq!(comparison.common(&causality).events(), left.len());
+    }
+
+    #[test]
+    fn comparison_in_time_notices_a_delay_and_ignores_sequence_numbers() {
+        let [left, right] =
+            ["0 a>b, 20 a>b, 40 b>c", "20 a>b, 40 b>c 25"].map(|run| test_traces::trace(3, &[], run));
+        let comparison = Comparison::in_time(&left, &right);
+        // The left run's first message, which is its first two events, does not count.
+        let first = comparison.first_difference(&|run, event, standing| {
+            (run == 1 || event.index() >= 2) && standing == Standing::Unique
+        });
+        assert_eq!(first, Divergence { left: Some(EventId(5)), right: Some(EventId(3)) });
     }
 
     #[test]

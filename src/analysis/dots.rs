@@ -7,13 +7,18 @@
 
 use std::collections::VecDeque;
 
-use lightcone_engine::base::{Duration, EventId, NodeId};
+use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, Trace};
 
 use crate::{Cone, Relation};
 
 /// Dots that are closer in time than this count as simultaneous, since no time axis separates them.
 pub const INSTANT: Duration = Duration(20_000);
+
+/// Returns whether two times are less than an [`INSTANT`] apart.
+pub const fn is_same_instant(one: TrueTime, other: TrueTime) -> bool {
+    one.0.abs_diff(other.0) < INSTANT.0
+}
 
 /// The visible events of one node in one turn.
 #[derive(Clone, Debug)]

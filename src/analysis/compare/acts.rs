@@ -4,15 +4,27 @@
 
 use std::collections::BTreeMap;
 
-use lightcone_engine::base::{EventId, NodeId, Sort};
+use lightcone_engine::base::{EventId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{EventKind, Trace};
+
+use crate::dots::is_same_instant;
 
 /// The key by which events are matched across runs: `(kind, label text, number in the label, message)`. The
 /// text is an index in [`LabelInterner`]. The message is given as `(sender, receiver, sequence number)`.
 pub(super) type EventKey = (EventKind, u32, Option<u32>, Option<(NodeId, NodeId, u32)>);
 
-/// Events of one node, each with its matching key.
-pub(super) type KeyedEvents = Vec<(EventKey, EventId)>;
+/// Events of one node, each with its matching key and its time, which is zero if times are ignored.
+pub(super) type KeyedEvents = Vec<(EventKey, TrueTime, EventId)>;
+
+/// What tells repetitions of an action apart, besides their order.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Matching {
+    /// The sequence number of the event's message, if it has one.
+    #[default]
+    Sequence,
+    /// The time of the event.
+    Time,
+}
 
 /// Hashes the key by which an event is matched across runs.
 pub(super) fn hash_key((kind, word, number, message): &EventKey) -> usize {
@@ -25,8 +37,8 @@ pub(super) fn hash_key((kind, word, number, message): &EventKey) -> usize {
     mix(mix(mix(0, head), nth), label) as usize
 }
 
-/// Calls `visit` for each pair of events with equal keys, one from each list. The nth occurrence of a key in
-/// `ours` is paired with its nth occurrence in `theirs`.
+/// Calls `visit` for each pair of simultaneous events with equal keys, one from each list. The nth such
+/// event in `ours` is paired with the nth in `theirs`.
 pub(super) fn pair(
     ours: &mut KeyedEvents,
     theirs: &mut KeyedEvents,
@@ -34,13 +46,16 @@ pub(super) fn pair(
 ) {
     ours.order();
     theirs.order();
-    let mut rest = theirs.as_slice();
-    for part in ours.chunk_by(|one, other| one.0 == other.0) {
-        let Some((act, _)) = part.first() else { continue };
-        rest = &rest[rest.partition_point(|(other, _)| other < act)..];
-        let (same, behind) = rest.split_at(rest.partition_point(|(other, _)| other == act));
-        part.iter().zip(same).for_each(|((_, event), (_, twin))| visit(*event, *twin));
-        rest = behind;
+    let (mut ours, mut theirs) = (ours.as_slice(), theirs.as_slice());
+    while let ([one, our_rest @ ..], [other, their_rest @ ..]) = (ours, theirs) {
+        if one.0 == other.0 && is_same_instant(one.1, other.1) {
+            visit(one.2, other.2);
+            (ours, theirs) = (our_rest, their_rest);
+        } else if one < other {
+            ours = our_rest;
+        } else {
+            theirs = their_rest;
+        }
     }
 }
 
@@ -53,22 +68,28 @@ pub(super) struct LabelInterner {
     /// Whether to compare each label as one string, rather than as a text and a number. Set if either run is
     /// an imported log, where the two parts are not separate.
     is_whole: bool,
+    matching: Matching,
 }
 
 impl LabelInterner {
-    pub(super) fn of(left: &Trace, right: &Trace) -> Self {
-        Self { is_whole: left.is_of_log() || right.is_of_log(), ..Self::default() }
+    pub(super) fn of(left: &Trace, right: &Trace, matching: Matching) -> Self {
+        Self { is_whole: left.is_of_log() || right.is_of_log(), matching, ..Self::default() }
     }
 
-    /// Returns the key by which `event` is matched across runs. `place` maps the node IDs of `trace` to those
-    /// of the left run.
-    pub(super) fn act(&mut self, trace: &Trace, event: EventId, place: &[NodeId]) -> EventKey {
+    /// Returns the key and the time by which `event` is matched across runs. `place` maps the node IDs of
+    /// `trace` to those of the left run.
+    pub(super) fn act(&mut self, trace: &Trace, event: EventId, place: &[NodeId]) -> (EventKey, TrueTime) {
+        let is_timed = self.matching == Matching::Time;
         let message = trace.message(event).map(|message| {
             let at = |node: NodeId| place[node.index()];
-            (at(trace.sender(message)), at(trace.receiver(message)), trace.nth(message))
+            (
+                at(trace.sender(message)),
+                at(trace.receiver(message)),
+                if is_timed { 0 } else { trace.nth(message) },
+            )
         });
         let (word, number) = self.label(trace, event);
-        (trace.kind(event), word, number, message)
+        ((trace.kind(event), word, number, message), if is_timed { trace.at(event) } else { TrueTime::ZERO })
     }
 
     fn label(&mut self, trace: &Trace, event: EventId) -> (u32, Option<u32>) {

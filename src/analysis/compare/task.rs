@@ -7,8 +7,9 @@
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::Trace;
 
-use super::acts::{KeyedEvents, LabelInterner, hash_key, pair};
-use super::{Comparison, Divergence, Standing};
+use super::acts::{KeyedEvents, LabelInterner, Matching, hash_key, pair};
+use super::{Comparison, Standing};
+use crate::dots::is_same_instant;
 
 /// The approximate number of events per hash bucket. Each bucket is sorted in a single step of the
 /// comparison.
@@ -69,6 +70,10 @@ enum Stage {
 impl ComparisonTask {
     /// Starts a comparison of two traces.
     pub fn new(left: &Trace, right: &Trace) -> Self {
+        Self::matching(left, right, Matching::Sequence)
+    }
+
+    pub(super) fn matching(left: &Trace, right: &Trace, matching: Matching) -> Self {
         let place = |node: NodeId| {
             let name = right.name(node);
             let found = left.names().iter().position(|other| other == name);
@@ -77,7 +82,7 @@ impl ComparisonTask {
         Self {
             own: NodeId::first(left.nodes()).collect(),
             there: NodeId::first(right.nodes()).map(place).collect(),
-            words: LabelInterner::of(left, right),
+            words: LabelInterner::of(left, right, matching),
             lanes: [left, right].map(|trace| vec![Vec::new(); trace.nodes()]),
             counterparts: vec![None; left.len()],
             stage: Stage::Lanes(0),
@@ -102,6 +107,14 @@ impl ComparisonTask {
             room = room.saturating_sub(used);
         }
         None
+    }
+
+    pub(super) fn complete(mut self, left: &Trace, right: &Trace) -> Comparison {
+        loop {
+            if let Some(comparison) = self.step(left, right, usize::MAX) {
+                return comparison;
+            }
+        }
     }
 
     fn fill_lanes(&mut self, traces: [&Trace; 2], at: usize, room: usize) -> (usize, Stage) {
@@ -133,7 +146,9 @@ impl ComparisonTask {
         let to = at.saturating_add(room).min(ours_len.min(theirs_len));
         for place in at..to {
             let (event, twin) = (self.lanes[0][self.there[node].index()][place], self.lanes[1][node][place]);
-            if self.words.act(left, event, &self.own) != self.words.act(right, twin, &self.there) {
+            let (one, other) =
+                (self.words.act(left, event, &self.own), self.words.act(right, twin, &self.there));
+            if one.0 != other.0 || !is_same_instant(one.1, other.1) {
                 let heaps = ours_len.max(theirs_len) - place;
                 let heaps = vec![Default::default(); heaps.div_ceil(BUCKET_SIZE)];
                 return (place - at + 1, Stage::Heaps { node, at: place, heaps });
@@ -163,9 +178,9 @@ impl ComparisonTask {
             let place = if side == 0 { &self.own } else { &self.there };
             let Some(lane) = self.lanes[side].get(lane) else { continue };
             for &event in &lane[at.min(lane.len())..to.min(lane.len())] {
-                let act = self.words.act(trace, event, place);
+                let (act, time) = self.words.act(trace, event, place);
                 let heap = hash_key(&act) % heaps.len();
-                heaps[heap][side].push((act, event));
+                heaps[heap][side].push((act, time, event));
             }
         }
         let next = if to < max { Stage::Heaps { node, at: to, heaps } } else { Stage::Pairs { node, heaps } };
@@ -201,11 +216,7 @@ impl ComparisonTask {
         let nothing =
             Comparison { left: Vec::new(), right: Vec::new(), common: Vec::new(), ..self.comparison };
         let mut done = std::mem::replace(&mut self.comparison, nothing);
-        let first = |all: &[Standing]| {
-            let at = all.iter().position(|standing| !matches!(standing, Standing::Same(_)))?;
-            Some(EventId(at as u32))
-        };
-        done.first = Divergence { left: first(&done.left), right: first(&done.right) };
+        done.first = done.first_difference(&|_, _, standing| !matches!(standing, Standing::Same(_)));
         done
     }
 }

@@ -5,11 +5,12 @@
 
 mod difference;
 mod names;
+mod side;
 
 use std::sync::Arc;
 
 use lightcone_course::scenes::Verdict;
-use lightcone_engine::base::{NodeId, TrueTime};
+use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::Position;
 use lightcone_words::{say, translate};
 
@@ -50,8 +51,8 @@ pub struct PinnedRun {
     names: Option<(Revision, [String; 2])>,
 }
 
-/// The current run, its position, its displayed time, and whether routine events are shown.
-type Situation = (Revision, Position, TrueTime, bool);
+/// The current run, its position, whether that is its end, and whether routine events are shown.
+type Situation = (Revision, Position, bool, bool);
 
 /// The words that accompany a pinned run and the current one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -167,10 +168,12 @@ impl PinnedRun {
             return None;
         }
         let shows_routine = current.page.is_open(Panel::Heartbeats);
-        let situation = (current.revision(), current.position(), current.shown_now(), shows_routine);
+        let situation = (current.revision(), current.position(), protocol::is_at_end(current), shows_routine);
         self.difference.take_if(|(known, _)| *known != situation);
         let pinned = &self.model;
-        self.difference.get_or_insert_with(|| (situation, Difference::first(pinned, current))).1.as_ref()
+        let (_, found) =
+            self.difference.get_or_insert_with(|| (situation, Difference::first(pinned, current)));
+        found.as_ref().filter(|it| it.is_due(current))
     }
 
     /// Names both runs, and gives their verdicts and their first difference.

@@ -1,5 +1,6 @@
-//! Tests *Pin this run*: the names and verdicts of both runs, their first difference, their shared axis, and the
-//! address.
+//! Tests *Pin this run*: the names and verdicts of both runs, their shared axis, and the address.
+
+mod difference;
 
 use lightcone_app::lab::pin::{self, Outcome, Summary};
 use lightcone_app::lab::rules::{panel, predict};
@@ -70,7 +71,7 @@ fn three_taps_compare_a_run_with_and_without_fencing() {
     assert_eq!(outcomes(&model), [Outcome::Violated, Outcome::Harmless]);
     assert_eq!(
         summary(&model).difference,
-        "First difference at 500 ms: Kourou sends “read” above, but sends “read, token 1” below."
+        "First difference at 500 ms: Kourou sends “read” to Storage above, but sends “read, token 1” to Storage below."
     );
     for stage in stages(&model, 1_094.0) {
         assert!(stage.picture.bands.iter().any(|band| band.kind == BandKind::KeyState));
@@ -85,10 +86,10 @@ fn three_taps_compare_a_lost_request_and_a_lost_reply() {
     assert_eq!(outcomes(&model), [Outcome::Holds, Outcome::Violated]);
     assert_eq!(
         summary(&model).difference,
-        "First difference at 1.1 s: Vega receives “burn 1” only in the current run."
+        "First difference at 1.1 s: Vega receives “burn 1” from Kourou below, but it is lost above."
     );
     let swapped = scenarios("request-retry", "lost-reply", "lost-request");
-    assert_eq!(summary(&swapped).difference, summary(&model).difference.replace("current", "pinned"));
+    assert!(summary(&swapped).difference.ends_with("above, but it is lost below."));
 }
 
 #[test]
@@ -233,7 +234,8 @@ fn drawing_can_be_pinned() {
     drawings::lose(&mut model, "receipt");
     settle(&mut model);
     assert_eq!(names(&model), ["As drawn", "“receipt” to A lost"]);
-    assert!(summary(&model).difference.ends_with("A receives “receipt” only in the pinned run."));
+    let lost = "A receives “receipt” from B above, but it is lost below.";
+    assert!(summary(&model).difference.ends_with(lost));
     assert_eq!(stages(&model, 1_094.0).map(|stage| stage.picture.dots.len()), [4, 3]);
 }
 
