@@ -3,6 +3,7 @@
 //! `protocols/protocols.txt` defines them, and `docs/development/extending.md` describes its keys.
 
 mod aim;
+pub mod catalogue;
 mod checks;
 mod commands;
 mod conditions;

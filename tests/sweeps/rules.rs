@@ -11,7 +11,7 @@ use crate::seeds::seed_count;
 const SERIES: u64 = 60;
 
 fn assert_rules_are_true(id: &str) {
-    let file = std::fs::read_to_string(format!("src/course/protocols/rules/{id}.txt")).unwrap();
+    let file = std::fs::read_to_string(format!("src/course/protocols/catalogue/{id}/rules.txt")).unwrap();
     rules::parse(file.leak()).unwrap_or_else(|why| panic!("{id}.txt, {why}"));
     let rules = rules::of(id).unwrap();
     let audit = runs::audit(id, rules, seed_count(SERIES));

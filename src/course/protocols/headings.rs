@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-pub(super) const FILE: &str = include_str!("protocols.txt");
+pub(super) const FILE: &str = super::catalogue::ENTRIES;
 
 /// A protocol's metadata for the gallery and for links. Its texts are in English, so pass them to
 /// `translate`.

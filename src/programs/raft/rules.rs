@@ -1,4 +1,4 @@
-//! Records a Raft server's input under the names of the Lab's pseudocode, `course/protocols/rules/raft.txt`.
+//! Records a Raft server's input under the names of the Lab's pseudocode, `course/protocols/catalogue/raft/rules.txt`.
 
 use lightcone_engine::rule;
 use lightcone_engine::sim::{Context, RuleValue};

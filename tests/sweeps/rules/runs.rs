@@ -40,7 +40,7 @@ pub(crate) fn audit(id: &str, rules: &'static Rules, seeds: u64) -> Audit {
     };
     let protocol = protocols::load(id).unwrap();
     check(protocol.run.spec.clone(), protocol.end(&protocol.run.spec), "the healthy run");
-    let file = read("src/course/protocols/protocols.txt");
+    let file = protocols::catalogue::ENTRIES;
     let entry = file.split("\n[").find(|entry| entry.starts_with(&format!("{id}]"))).unwrap();
     let directed = read(&format!("tests/sweeps/rules/{id}.txt"));
     let directed = directed.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));

@@ -12,7 +12,7 @@ use lightcone_course::scenes::{RunSpec, Verdict};
 use lightcone_engine::base::{Duration, Seed, TrueTime};
 use lightcone_engine::sim::{Act, Engine, NoteKind};
 
-const FILE: &str = include_str!("../../../src/course/protocols/protocols.txt");
+const FILE: &str = lightcone_course::protocols::catalogue::ENTRIES;
 
 /// The protocols that need settings to be safe and live, each with the property that it may still violate.
 const REMEDIES: &[(&str, &str, &str)] = &[

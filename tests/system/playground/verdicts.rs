@@ -11,7 +11,7 @@ use lightcone_course::scenes::Verdict;
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Actor, Context, Engine};
 
-const FILE: &str = include_str!("../../../src/course/protocols/protocols.txt");
+const FILE: &str = lightcone_course::protocols::catalogue::ENTRIES;
 
 const TAMPERING: &str = "secure = broken; secure.taps = 10000; secure.tamper = 70%";
 /// The number of seeds within which a random fault must cause a failure.

@@ -48,9 +48,8 @@ pub fn catalogue() -> TaskResult<String> {
         sections.push((package, read(&format!("src/{package}/words.txt"))?));
     }
     let mut rules = String::new();
-    for protocol in protocols::all() {
-        let file = read(&format!("src/course/protocols/rules/{}.txt", protocol.id))?;
-        rules.extend(rule_texts::entries(&file).map(|(name, text)| format!("{name}: {text}\n")));
+    for (_, file) in protocols::catalogue::RULES {
+        rules.extend(rule_texts::entries(file).map(|(name, text)| format!("{name}: {text}\n")));
     }
     sections.push(("The rules of the Lab's protocols", rules));
     let (mut all, mut names) = (HEAD.to_owned(), BTreeSet::new());

@@ -1,6 +1,7 @@
 //! Lists the Lab's protocols for the loader, the download limits and the strings, without compiling the package that runs them.
 
-const FILE: &str = include_str!("../../../src/course/protocols/protocols.txt");
+#[path = "../../../src/course/protocols/catalogue.rs"]
+pub mod catalogue;
 
 /// One of the Lab's protocols.
 pub struct Protocol {
@@ -15,7 +16,7 @@ pub fn all() -> Vec<Protocol> {
     let read = |entry: &'static str| {
         Some(Protocol { id: entry.split_once(']')?.0, is_interpreted: entry.contains("\nprogram:") })
     };
-    FILE.split("\n[").skip(1).filter_map(read).collect()
+    catalogue::ENTRIES.split("\n[").skip(1).filter_map(read).collect()
 }
 
 #[cfg(test)]

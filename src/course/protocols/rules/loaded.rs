@@ -7,26 +7,8 @@ use std::cell::Cell;
 use std::sync::OnceLock;
 
 use super::Rules;
+use crate::protocols::catalogue::RULES as FILES;
 use crate::protocols::programs;
-
-macro_rules! files {
-    ($($id:literal),*) => { [$(($id, include_str!(concat!($id, ".txt")))),*] };
-}
-
-const FILES: [(&str, &str); 12] = files![
-    "request-retry",
-    "failover",
-    "ntp",
-    "causal-broadcast",
-    "gossip",
-    "snapshot",
-    "lease",
-    "quorum-store",
-    "crdt",
-    "two-phase-commit",
-    "paxos",
-    "raft"
-];
 
 static PARSED: [OnceLock<Option<Rules>>; FILES.len()] = [const { OnceLock::new() }; FILES.len()];
 

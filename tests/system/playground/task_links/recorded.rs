@@ -14,7 +14,7 @@ use lightcone_engine::sim::{Action, Codec, Tape};
 use super::opened_task;
 
 const RECORDS: &str = include_str!("recorded.txt");
-const PROTOCOLS: &str = include_str!("../../../../src/course/protocols/protocols.txt");
+const PROTOCOLS: &str = lightcone_course::protocols::catalogue::ENTRIES;
 
 const ADVICE: &str = "Tasks that teachers have set must keep their runs, so do not edit recorded.txt. Follow \"Changing a \
                       healthy run\" in docs/development/extending.md: copy the former entry to former_starts.txt.";
