@@ -91,8 +91,7 @@ impl WordsCommand {
 fn section(name: &str) -> usize {
     match name.split('.').next() {
         Some("term" | "title" | "scene") => 0,
-        Some("label" | "job") => 1,
-        _ if entries(lightcone_www::STAGE_WORDS).any(|it| it.0 == name) => 1,
+        Some("label" | "job" | "stage") => 1,
         _ => 2,
     }
 }
@@ -102,11 +101,7 @@ pub(crate) fn english() -> English {
     let compiled = PACKAGES.iter().flat_map(|catalogue| catalogue.0.iter().flatten().copied());
     let named = compiled.chain(entries(lightcone_www::WORDS)).chain(entries(lightcone_www::STAGE_WORDS));
     let labels = entries(lightcone_engine::LABELS).map(|(word, text)| (format!("label.{word}"), text));
-    named
-        .map(|(name, text)| (name.to_owned(), text))
-        .chain(labels)
-        .chain(protocols::rules::catalogue())
-        .collect()
+    named.map(|(name, text)| (name.to_owned(), text)).chain(labels).chain(protocols::texts::all()).collect()
 }
 
 /// Returns the catalogue keys of a built-in lesson's topic and title.

@@ -26,5 +26,5 @@ pub mod puzzle;
 pub mod scenes;
 
 /// This package's translatable strings, which `say!` looks up.
-pub const WORDS: lightcone_words::Catalogue = lightcone_words::catalogue!(include_str!("words.txt"));
+pub const WORDS: lightcone_words::Catalogue = lightcone_words::catalogue!(protocols::catalogue::WORDS);
 use lightcone_words::english as plain_text;

@@ -1,6 +1,6 @@
 //! The classic protocols that the Lab offers, each with a healthy start, properties, settings and scenarios.
 //!
-//! `protocols/protocols.txt` defines them, and `docs/development/extending.md` describes its keys.
+//! Each is a folder in `protocols/catalogue`, whose files `docs/development/protocol.md` describes.
 
 mod aim;
 pub mod catalogue;
@@ -21,6 +21,7 @@ pub mod rules;
 mod scenarios;
 mod starts;
 pub mod task;
+pub mod texts;
 
 use std::sync::Arc;
 
@@ -89,5 +90,5 @@ pub fn load(id: &str) -> Result<Arc<Protocol>, String> {
         let ids = Vec::from_iter(headings().iter().map(|it| it.id)).join(", ");
         format!("there is no protocol {id:?}; choose one of {ids}")
     })?;
-    parser::protocol(heading, &entry).map(Arc::new)
+    parser::protocol(heading, &entry).map(Arc::new).map_err(|why| format!("{id}/{why}"))
 }

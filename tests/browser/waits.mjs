@@ -14,6 +14,7 @@ import { listFolder } from "./folders.mjs";
 import { longestFrameAfter, timeDownload, timePress } from "./frame-times.mjs";
 import { code } from "./editor.mjs";
 import { tab, unfold } from "./lab.mjs";
+import { PROTOCOL_IDS } from "./protocols.mjs";
 import { MOUNT, launch, serve } from "./serve.mjs";
 import { openSource } from "./sketch.mjs";
 import { jaeger, otlp, zipkin } from "./span-logs.mjs";
@@ -228,9 +229,8 @@ async function changeDrawing(page, source) {
 
 /** Each protocol under loss: the first step that needs its rules, a later step, and choosing a defence. */
 async function rules() {
-  const file = readFileSync(join(ROOT, "src/course/protocols/protocols.txt"), "utf8");
   const visits = [];
-  for (const [, id] of file.matchAll(/^\[(.+)\]$/gm)) {
+  for (const id of PROTOCOL_IDS) {
     visits.push(await visitAll({ hash: `#home/${id}/rule` }, async (page) => {
       const time = async (control, value) => {
         await page.waitForTimeout(500);
@@ -247,9 +247,8 @@ async function rules() {
 
 /** Each protocol: pinning a run and changing it, setting it as a task, and adding and removing a fault in the built-in task. */
 async function tasks() {
-  const file = readFileSync(join(ROOT, "src/course/protocols/protocols.txt"), "utf8");
   const visits = [];
-  for (const [, id] of file.matchAll(/^\[(.+)\]$/gm)) {
+  for (const id of PROTOCOL_IDS) {
     visits.push(await visitAll({ hash: `#home/${id}`, before: () => (sessionStorage["lightcone-tools"] = "no") }, async (page) => {
       const scenarios = page.locator(".scenario-row button");
       // The row folds into a menu if it does not fit.

@@ -38,7 +38,7 @@ pub fn catalogue() -> String {
             all.extend(entries(&file.text).map(|(name, text)| format!("{prefix}{name}: {text}\n")));
         }
     }
-    all.extend(rules::catalogue().map(|(name, text)| format!("{name}: {text}\n")));
+    all.extend(protocols::texts::all().iter().map(|(name, text)| format!("{name}: {text}\n")));
     all
 }
 
@@ -110,6 +110,7 @@ fn keys_with_identical_english_text_keep_separate_translations() {
 
 #[test]
 fn rules_are_translated_except_for_their_pseudocode() {
+    let texts = protocols::texts::all();
     in_pseudo(|| {
         for heading in protocols::headings() {
             for role in &rules::of(heading.id).expect(heading.id).roles {
@@ -120,7 +121,7 @@ fn rules_are_translated_except_for_their_pseudocode() {
                     assert_ne!(translate(text), text, "{}", heading.id);
                 }
                 for line in lines.filter(|line| line.id.is_some()) {
-                    assert!(rules::catalogue().all(|(_, text)| text != line.text), "{}", line.text);
+                    assert!(texts.iter().all(|(_, text)| *text != line.text), "{}", line.text);
                 }
             }
         }

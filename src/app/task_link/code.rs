@@ -86,7 +86,9 @@ pub(super) fn write(task: &TaskSpec) -> Option<String> {
 /// Returns the ID of the protocol with which the task ID `id` begins.
 pub(super) fn protocol_of(id: &str) -> Option<&'static str> {
     let rest = id.strip_prefix(PREFIX)?;
-    protocols::headings().iter().map(|it| it.id).find(|protocol| rest.starts_with(protocol))
+    // One ID may begin with another, as `paxos-commit` does.
+    let ids = protocols::headings().iter().map(|it| it.id);
+    ids.filter(|protocol| rest.starts_with(protocol)).max_by_key(|protocol| protocol.len())
 }
 
 pub(super) fn read(id: &str) -> Result<TaskSpec, String> {

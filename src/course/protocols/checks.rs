@@ -1,23 +1,36 @@
 //! The checks that a `property` line can name. Unlike a scene's claims, they say which nodes are affected.
 
+#[path = "catalogue/causal-broadcast/checks.rs"]
 mod broadcast;
+#[path = "catalogue/two-phase-commit/checks.rs"]
 mod commit;
+#[path = "catalogue/crdt/checks.rs"]
 mod crdt;
+#[path = "catalogue/failover/checks.rs"]
 mod failover;
+#[path = "catalogue/gossip/checks.rs"]
 mod gossip;
+#[path = "catalogue/lease/checks.rs"]
 mod lease;
+#[path = "catalogue/ntp/checks.rs"]
 mod ntp;
 pub(super) mod observations;
+#[path = "catalogue/quorum-store/checks.rs"]
 mod operations;
+#[path = "catalogue/paxos/checks.rs"]
 mod paxos;
+#[path = "catalogue/raft/checks.rs"]
 mod raft;
+#[path = "catalogue/request-retry/checks.rs"]
 mod requests;
+#[path = "catalogue/snapshot/checks.rs"]
 mod snapshot;
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{EventKind, NodeStatus, Note};
-use lightcone_words::{say, translated};
+use lightcone_words::{say, translate};
 
+use self::observations::Observation::{self, Naming, Plain};
 pub(super) use self::raft::unaffected_majority;
 use crate::scenes::{Evidence, by_hand};
 
@@ -25,54 +38,51 @@ pub(super) use self::raft::is_deposed;
 
 pub(super) type Check = fn(&Evidence<'_>) -> PropertyState;
 
-pub(super) const ALL: &[(&str, Check)] = &[
-    ("requests-executed", requests::executed),
-    ("requests-acknowledged", requests::acknowledged),
-    ("failover-one-primary", failover::one_primary),
-    ("failover-available", failover::available),
-    ("broadcast-causal-order", broadcast::causal_order),
-    ("broadcast-integrity", broadcast::integrity),
-    ("broadcast-delivered", broadcast::delivered),
-    ("snapshot-conserved", snapshot::conserved),
-    ("snapshot-complete", snapshot::complete),
-    ("lease-one-holder", lease::one_holder),
-    ("lease-progress", lease::progress),
-    ("commit-agreement", commit::agreement),
-    ("commit-validity", commit::validity),
-    ("commit-termination", commit::termination),
-    ("answered", operations::answered),
-    ("crdt-validity", crdt::validity),
-    ("crdt-convergence", crdt::convergence),
-    ("gossip-integrity", gossip::integrity),
-    ("gossip-delivery", gossip::delivery),
-    ("ntp-error-bound", ntp::error_bound),
-    ("ntp-accuracy", ntp::accuracy),
-    ("ntp-reachability", ntp::reachability),
-    ("paxos-agreement", paxos::agreement),
-    ("paxos-termination", paxos::termination),
-    ("raft-progress", raft::progress),
-];
-
 /// Finds the event at which a protocol has done its job.
 pub(super) type FindMilestone = fn(&Evidence<'_>) -> Option<EventId>;
+
+/// The ID of a liveness check, a clause in English that describes the event which satisfies it, and a function that
+/// finds that event.
+type Milestone = (&'static str, &'static str, FindMilestone);
+
+/// What the `checks.rs` of one protocol offers. Any protocol's entry may name it.
+struct Table {
+    properties: &'static [(&'static str, Check)],
+    milestones: &'static [Milestone],
+    observations: &'static [(&'static str, Observation)],
+}
+
+/// Collects each field of the modules' tables separately, so that a screen downloads only those that it uses.
+macro_rules! tables {
+    ($($module:ident),*) => {
+        pub(super) const PROPERTIES: &[&[(&str, Check)]] = &[$($module::TABLE.properties),*];
+        const MILESTONES: &[&[Milestone]] = &[$($module::TABLE.milestones),*];
+        pub(super) const OBSERVATIONS: &[&[(&str, Observation)]] =
+            &[observations::GENERAL, $($module::TABLE.observations),*];
+    };
+}
+
+tables!(requests, failover, ntp, broadcast, gossip, snapshot, lease, operations, crdt, commit, paxos, raft);
+
+/// Looks up `name` in [`PROPERTIES`] or [`OBSERVATIONS`].
+pub(super) fn find<T: Copy>(tables: &[&[(&str, T)]], name: &str) -> Option<T> {
+    tables.iter().find_map(|table| Some(table.iter().find(|it| it.0 == name)?.1))
+}
+
+/// Lists the names in [`PROPERTIES`] or [`OBSERVATIONS`], for an error message.
+pub(super) fn listed<T>(tables: &[&[(&str, T)]]) -> String {
+    let mut names = Vec::new();
+    for table in tables {
+        names.extend(table.iter().map(|it| it.0));
+    }
+    names.join(", ")
+}
 
 /// Returns a clause that describes the event which satisfies the liveness check `id`, and a function that finds
 /// it. Returns `None` if no single event does.
 pub(super) fn milestone(id: &str) -> Option<(&'static str, FindMilestone)> {
-    Some(match id {
-        "requests-acknowledged" => (translated!("milestone.requests"), requests::last_acknowledgement),
-        "broadcast-delivered" => (translated!("milestone.broadcast"), broadcast::last_delivery),
-        "snapshot-complete" => (translated!("milestone.snapshot"), snapshot::total),
-        "lease-progress" => (translated!("milestone.lease"), lease::second_increment),
-        "commit-termination" => (translated!("milestone.commit"), commit::last_decision),
-        "answered" => (translated!("milestone.operations"), operations::last_reply),
-        "crdt-convergence" => (translated!("milestone.crdt"), crdt::last_merge),
-        "gossip-delivery" => (translated!("milestone.gossip"), gossip::last_delivery),
-        "ntp-accuracy" => (translated!("milestone.ntp"), ntp::first_accurate_sample),
-        "paxos-termination" => (translated!("milestone.paxos"), paxos::last_decision),
-        "raft-progress" => (translated!("milestone.raft"), operations::last_reply),
-        _ => return None,
-    })
+    let &(_, clause, find) = MILESTONES.iter().find_map(|table| table.iter().find(|it| it.0 == id))?;
+    Some((translate(clause), find))
 }
 
 /// The state of a property at one moment. Each text is a translated clause about the listed nodes.

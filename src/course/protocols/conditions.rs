@@ -2,7 +2,8 @@
 
 use lightcone_engine::sim::Settings;
 
-use super::checks::observations::{self, Observation, Values};
+use super::checks::observations::{Observation, Values};
+use super::checks::{self, OBSERVATIONS};
 use crate::lesson::{Fact, Pick, Reader, read_setting};
 use crate::scenes::received::input_of;
 use crate::scenes::{Evidence, RunSpec};
@@ -22,11 +23,11 @@ pub(super) enum Condition {
 impl Condition {
     pub(super) fn read(reader: &Reader, run: &RunSpec, text: &str) -> Result<Self, String> {
         if let Some(name) = text.strip_prefix("observed ") {
-            let found = observations::ALL.iter().find(|it| it.0 == name).ok_or_else(|| {
-                let names = Vec::from_iter(observations::ALL.iter().map(|it| it.0)).join(", ");
+            let found = checks::find(OBSERVATIONS, name).ok_or_else(|| {
+                let names = checks::listed(OBSERVATIONS);
                 format!("there is no observation {name:?}; choose one of {names}")
             })?;
-            return Ok(Self::Observed(found.1));
+            return Ok(Self::Observed(found));
         }
         if let Some((event, input)) = text.split_once(" upon ") {
             return Ok(Self::Upon(reader.pick(event)?, reader.pick(input)?));

@@ -33,8 +33,7 @@ pub(super) type Line = (usize, &'static str, &'static str);
 /// The part of a file that defines one protocol.
 pub(super) struct Entry {
     pub id: &'static str,
-    /// The number of the line `[ID]`, starting at 1.
-    pub first_line: usize,
+    /// The lines, numbered so that `[ID]` is line 1, as it is in its `protocol.txt`.
     pub lines: Vec<Line>,
 }
 
@@ -56,11 +55,15 @@ impl Entry {
 }
 
 fn entries(file: &'static str) -> Vec<Entry> {
-    let mut entries = Vec::new();
-    for (number, line) in (1..).zip(file.lines().map(str::trim)) {
+    let (mut entries, mut number) = (Vec::new(), 0);
+    for line in file.lines().map(str::trim) {
+        number += 1;
         if let Some(id) = line.strip_circumfix('[', ']') {
-            entries.push(Entry { id, first_line: number, lines: Vec::new() });
-        } else if let Some(entry) = entries.last_mut().filter(|_| !line.is_empty() && !line.starts_with('#'))
+            entries.push(Entry { id, lines: Vec::new() });
+            number = 1;
+        } else if let Some(entry) = entries.last_mut()
+            && !line.is_empty()
+            && !line.starts_with('#')
         {
             let (key, value) = line.split_once(':').unwrap_or((line, ""));
             entry.lines.push((number, key.trim(), value.trim()));

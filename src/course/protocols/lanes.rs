@@ -137,12 +137,6 @@ impl Lanes {
         }
         found
     }
-
-    /// Lists the English texts of the roles and bands, for translators.
-    pub fn texts(&self) -> impl Iterator<Item = &'static str> {
-        let worded = self.bands.iter().filter(|(_, part)| part.text.len() > part.row.len() + "{}".len());
-        self.roles.iter().map(|(_, role)| *role).chain(worded.map(|(_, part)| part.text))
-    }
 }
 
 /// Lists the channel and the sequence number of each message that the FIFO channels of `node` are holding back.

@@ -48,7 +48,7 @@ const NO_SCENARIO: &str = "this line describes a scenario; move it below a `scen
 const MAX_PROPERTIES: usize = 3;
 const MAX_SETTINGS: usize = 3;
 
-/// Parses the entry `id` of a text in the format of `protocols.txt`. `program` replaces the source that the
+/// Parses the entry `id` of a text in the format of `protocol.txt`. `program` replaces the source that the
 /// entry names. This leaks both texts, and is meant for tests.
 ///
 /// # Errors
@@ -63,11 +63,11 @@ pub fn parse(file: &str, id: &str, program: Option<&str>) -> Result<Arc<Protocol
 
 /// Prefixes an error message with its place in the protocol file.
 pub(super) fn located(line: usize, why: &str) -> String {
-    format!("protocols.txt, line {line}: {why}")
+    format!("protocol.txt, line {line}: {why}")
 }
 
 pub(super) fn protocol(heading: &'static Heading, entry: &Entry) -> Result<Protocol, String> {
-    let error = |line: Option<usize>, why: &str| located(line.unwrap_or(entry.first_line), why);
+    let error = |line: Option<usize>, why: &str| located(line.unwrap_or(1), why);
     if let Some(key) = REQUIRED_KEYS.iter().find(|key| entry.value(key).is_empty()) {
         return Err(error(None, &format!("the protocol has no {key}; add a `{key}:` line")));
     }

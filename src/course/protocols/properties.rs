@@ -99,7 +99,7 @@ impl PropertySpec {
 
     pub(super) fn read(scene: &Scene, fields: &[&'static str]) -> Result<Self, String> {
         let source = match *fields {
-            [id, _, _] => checks::ALL.iter().find(|it| it.0 == id).map(|it| Source::Check(it.1)),
+            [id, _, _] => checks::find(checks::PROPERTIES, id).map(Source::Check),
             [id, _, _, failure] => scene.claim(id).map(|claim| Source::Claim(claim, failure)),
             _ => None,
         };
@@ -108,7 +108,7 @@ impl PropertySpec {
                 "write `property: CLAIM | name | sentence | failure` with one of {}, or `property: CHECK | \
                  name | sentence` with one of {}",
                 scene.claim_ids().join(", "),
-                Vec::from_iter(checks::ALL.iter().map(|it| it.0)).join(", "),
+                checks::listed(checks::PROPERTIES),
             )
         })?;
         Ok(Self::with_source([fields[0], fields[1], fields[2]], source))

@@ -23,10 +23,6 @@ const SWITCHES: [&str; 8] = [
     "homogeneous",
 ];
 
-fn read(path: &str) -> String {
-    std::fs::read_to_string(path).unwrap_or_else(|why| panic!("{path}: {why}"))
-}
-
 /// Checks the rules of the protocol `id` on all its runs. `seeds` is the number of series of random runs.
 pub(crate) fn audit(id: &str, rules: &'static Rules, seeds: u64) -> Audit {
     let mut audit = Audit::default();
@@ -42,7 +38,8 @@ pub(crate) fn audit(id: &str, rules: &'static Rules, seeds: u64) -> Audit {
     check(protocol.run.spec.clone(), protocol.end(&protocol.run.spec), "the healthy run");
     let file = protocols::catalogue::ENTRIES;
     let entry = file.split("\n[").find(|entry| entry.starts_with(&format!("{id}]"))).unwrap();
-    let directed = read(&format!("tests/sweeps/rules/{id}.txt"));
+    let directed =
+        std::fs::read_to_string(format!("src/course/protocols/catalogue/{id}/sweep.txt")).unwrap_or_default();
     let directed = directed.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     for set in directed {
         let text = format!("[{entry}").replace("\nuntil:", &format!("\nset: {set}\nuntil:"));

@@ -131,7 +131,7 @@ fn attacker_alters_one_message_unless_a_replay_does_harm() {
 
 #[test]
 fn every_named_target_exists_in_the_healthy_run() {
-    let targets = lightcone_course::protocols::catalogue::ENTRIES.matches("\nalter: ").count();
+    let targets = protocols::catalogue::ENTRIES.matches("\nalter: ").count();
     let has_target = |id| {
         let model = opened(id);
         protocol::current(&model).is_some_and(|it| it.aim.message_to_alter(model.trace()).is_some())

@@ -229,7 +229,7 @@ fn ntps_dots_carry_the_four_timestamps_of_the_captions() {
 
 #[test]
 fn a_wrong_line_is_refused_with_its_remedy() {
-    let file = lightcone_course::protocols::catalogue::ENTRIES;
+    let file = protocols::catalogue::ENTRIES;
     for (line, remedy) in [
         ("band: S9 = term {term}", "choose one of S1"),
         ("band: S1 = term", "must name one row"),

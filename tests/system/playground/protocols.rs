@@ -12,24 +12,15 @@ use lightcone_course::scenes::{RunSpec, Verdict};
 use lightcone_engine::base::{Duration, Seed, TrueTime};
 use lightcone_engine::sim::{Act, Engine, NoteKind};
 
-const FILE: &str = lightcone_course::protocols::catalogue::ENTRIES;
+const FILE: &str = protocols::catalogue::ENTRIES;
 
-/// The protocols that need settings to be safe and live, each with the property that it may still violate.
-const REMEDIES: &[(&str, &str, &str)] = &[
-    ("request-retry", "thruster.remedy = keys-in-one-step", ""),
-    ("failover", "protocol.fencing = on", "Single primary"),
-    ("snapshot", "protocol.fifo = on", ""),
-    ("lease", "ghost.remedy = tokens-at-reads-and-writes", ""),
-    ("quorum-store", "protocol.write-back = on", ""),
-    ("two-phase-commit", "in-doubt.doubt = ask", ""),
-];
-
-/// Returns a row as in [`REMEDIES`] for every protocol that `programs.rs` does not cover.
+/// Returns every protocol that `programs.rs` does not cover, with the settings that make it safe and live, and the
+/// property that it may still violate.
 fn robust() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
     let scenes = protocols::headings().iter().filter(|it| it.program.is_none() && it.id != "raft");
     scenes.map(|heading| {
-        let remedy = REMEDIES.iter().find(|it| it.0 == heading.id);
-        remedy.copied().unwrap_or((heading.id, "protocol.length = 300 s", ""))
+        let fields = super::folders::cases(heading.id, "safe with").pop().unwrap_or_default();
+        (heading.id, *fields.first().unwrap_or(&"protocol.length = 300 s"), *fields.get(1).unwrap_or(&""))
     })
 }
 
@@ -332,7 +323,7 @@ fn protocols_survive_lost_duplicated_and_reordered_messages() {
 
 #[test]
 fn example_in_the_manual_runs_and_its_errors_name_the_line() {
-    let manual = include_str!("../../../docs/development/extending.md");
+    let manual = include_str!("../../../docs/development/protocol.md");
     let example = manual[manual.find("[paxos-commit]").unwrap()..].split("```").next().unwrap();
     let protocol = protocols::parse(example, "paxos-commit", None).unwrap();
     assert_eq!(failures(&protocol, &protocol.run.spec), [""; 0]);
@@ -357,32 +348,4 @@ fn example_in_the_manual_runs_and_its_errors_name_the_line() {
         assert_eq!(failed.len(), scenario.violated.len() + scenario.blocked.len(), "{failed:?}");
     }
     assert!(protocols::load("luck").unwrap_err().contains("two-phase-commit"));
-}
-
-#[test]
-fn every_text_of_the_protocol_file_can_be_translated() {
-    let listed =
-        Vec::from_iter(lightcone_words::entries(include_str!("../../../www/words/stage.txt")).map(|it| it.1));
-    let mut missing = std::collections::BTreeSet::new();
-    for (key, value) in lightcone_words::entries(FILE) {
-        let fields = value.split(" | ");
-        missing.extend(match key {
-            "title" | "summary" => vec![value],
-            "property" => fields.skip(1).collect(),
-            "setting" => fields.skip(1).filter_map(|field| field.rsplit(" = ").next()).collect(),
-            "note" => fields.take(1).collect(),
-            "command" => fields.step_by(2).collect(),
-            "scenario" | "step" | "news" | "headline" | "saved" => fields.skip(1).collect(),
-            _ => Vec::new(),
-        });
-    }
-    missing.extend(
-        protocols::headings()
-            .iter()
-            .flat_map(|it| Vec::from_iter(protocols::load(it.id).unwrap().lanes.texts())),
-    );
-    missing.retain(|text| !listed.contains(text) && text.matches(char::is_alphabetic).count() > 1);
-    let lines =
-        Vec::from_iter(missing.iter().map(|text| format!("stage.{}: {text}", text.replace(':', ";"))));
-    assert!(lines.is_empty(), "www/words/stage.txt lacks:\n{}", lines.join("\n"));
 }

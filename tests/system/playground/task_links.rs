@@ -33,6 +33,20 @@ enum Tap {
     Command(&'static str),
 }
 
+/// Reads the solution of a protocol's task from its `tests.txt`.
+fn solution(protocol: &str) -> Vec<Tap> {
+    let event = |node, label, nth: &str| (node, label, nth.parse().expect("a rank"));
+    let tap = |fields: Vec<&'static str>| match fields[..] {
+        ["message", entry, node, label, nth] => Tap::Message(entry, event(node, label, nth)),
+        ["dot", entry, node, label, nth] => Tap::Dot(entry, event(node, label, nth)),
+        ["clock", ms, node, label, nth] => Tap::Clock(ms.parse().expect("a number"), event(node, label, nth)),
+        ["seek", node, label, nth] => Tap::Seek(event(node, label, nth)),
+        ["command", label] => Tap::Command(label),
+        _ => panic!("{protocol}/tests.txt: {fields:?} is not a tap"),
+    };
+    super::folders::cases(protocol, "solution").into_iter().map(tap).collect()
+}
+
 fn find(model: &Model, (node, label, nth): Event) -> EventId {
     let trace = model.trace();
     let fits = |event: &EventId| {
@@ -76,7 +90,7 @@ fn perform(model: &mut Model, taps: &[Tap]) {
 }
 
 /// Opens the task `id` as a student's page does.
-fn opened_task(id: &str) -> Model {
+pub(super) fn opened_task(id: &str) -> Model {
     let text = task_link::text(id).unwrap_or_else(|why| panic!("{id}: {why}"));
     let lesson = lesson_file::read(&format!("{id}.md"), &text).unwrap_or_else(|bad| panic!("{bad}\n{text}"));
     let mut model = Model::new(scenes::OPENING);

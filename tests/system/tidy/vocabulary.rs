@@ -37,7 +37,8 @@ fn user_facing_text_uses_no_synonyms_of_the_word_fix() {
 fn replaced_words(File { path, text }: &File) -> Vec<String> {
     let is_in = |folders: &[&str]| folders.iter().any(|folder| path.starts_with(folder));
     let is_text = is_in(&["www/words/", "www/lessons/", "examples/"]) && !path.ends_with(".rs")
-        || is_in(&["src/"]) && path.ends_with("words.txt");
+        || is_in(&["src/"])
+            && ["words.txt", "/protocol.txt", "/task.txt"].iter().any(|it| path.ends_with(it));
     let is_code = is_in(&MESSAGES) && path.ends_with(".rs");
     let lines = if is_text || is_code { lines_like(text, &["cur", "remed", "mend"]) } else { Vec::new() };
     let mut read = Vec::from_iter(lines.into_iter().map(|(_, line)| line));

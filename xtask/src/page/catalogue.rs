@@ -1,13 +1,13 @@
 //! Generates the complete English string catalogue. Translators start from it, and the page uses it to match
 //! translations to strings.
 
-#[path = "../../../src/course/protocols/rules/texts.rs"]
-mod rule_texts;
+#[path = "../../../src/course/protocols/texts.rs"]
+mod protocol_texts;
 
 use std::collections::BTreeSet;
 use std::fs;
 
-use super::protocols;
+use super::protocols::catalogue;
 use crate::{TaskResult, shell};
 
 /// Path of the English string catalogue in the built site.
@@ -32,26 +32,26 @@ pub fn catalogue() -> TaskResult<String> {
     let read = |path: &str| {
         fs::read_to_string(shell::root().join(path)).map_err(|why| format!("cannot read {path}: {why}"))
     };
+    // The protocols' words repeat those of `course`, which are written only once.
+    let (mut stage, mut protocols) = (read("www/words/stage.txt")?, catalogue::WORDS.to_owned());
+    for (name, text) in protocol_texts::all() {
+        // An entry's text is looked up by its English, so it must precede other keys with that text.
+        let section = if name.starts_with("stage.") { &mut stage } else { &mut protocols };
+        *section += &format!("{name}: {text}\n");
+    }
     let mut sections = vec![
         (
             "Labels of events and messages. {} and {nth} are a node; a number stands at {n}, or follows.",
             labels(&read("src/engine/labels.txt")?),
         ),
-        (
-            "Names of nodes, and texts on cards and messages. {1} to {4} are numbers.",
-            read("www/words/stage.txt")?,
-        ),
+        ("Names of nodes, and texts on cards and messages. {1} to {4} are numbers.", stage),
         ("The page", read("www/words/en.txt")?),
         ("Keys", read("src/app/web_words.txt")?),
     ];
     for package in PACKAGES {
         sections.push((package, read(&format!("src/{package}/words.txt"))?));
     }
-    let mut rules = String::new();
-    for (_, file) in protocols::catalogue::RULES {
-        rules.extend(rule_texts::entries(file).map(|(name, text)| format!("{name}: {text}\n")));
-    }
-    sections.push(("The rules of the Lab's protocols", rules));
+    sections.push(("The checks, tasks and rules of the Lab's protocols", protocols));
     let (mut all, mut names) = (HEAD.to_owned(), BTreeSet::new());
     for (title, file) in &sections {
         all += &format!("\n# {title}\n");

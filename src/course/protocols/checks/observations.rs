@@ -3,7 +3,6 @@
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::EventKind;
 
-use super::{broadcast, commit, crdt, failover, lease, ntp, operations, paxos, raft, snapshot};
 use crate::scenes::Evidence;
 use crate::scenes::received::is_garbled;
 
@@ -20,34 +19,9 @@ pub(in crate::protocols) enum Observation {
 
 use Observation::{Naming, Plain};
 
-pub(in crate::protocols) const ALL: &[(&str, Observation)] = &[
-    ("nothing-altered", Plain(is_nothing_altered)),
-    ("all-decoded", Plain(is_all_decoded)),
-    ("stale-write-rejected", Plain(failover::is_stale_write_rejected)),
-    ("takeover-on-resuming", Naming(failover::takeover_on_resuming)),
-    ("clock-set-in-exchange", Plain(ntp::is_clock_set_in_exchange)),
-    ("clock-set-since-estimate", Plain(ntp::is_clock_set_since_estimate)),
-    ("missed-broadcast", Naming(broadcast::missed)),
-    ("all-delivered", Plain(broadcast::is_all_delivered)),
-    ("point-overtook-target", Plain(broadcast::has_point_overtaken_target)),
-    ("undecoded-message", Naming(snapshot::undecoded_message)),
-    ("message-to-crashed-node", Naming(snapshot::message_to_crashed_node)),
-    ("increment-stored", Plain(lease::is_increment_stored)),
-    ("increment-under-lease", Plain(lease::is_increment_under_lease)),
-    ("lease-after-expiry", Plain(lease::is_lease_after_expiry)),
-    ("missed-write", Naming(operations::missed_write)),
-    ("backward-read", Naming(operations::backward_read)),
-    ("small-quorums", Plain(operations::has_small_quorums)),
-    ("stranded-update", Naming(crdt::stranded_update)),
-    ("all-in-doubt", Plain(commit::are_all_in_doubt)),
-    ("told-by-peer", Plain(commit::is_told_by_peer)),
-    ("chosen-value", Naming(paxos::chosen_value)),
-    ("adopted-value", Naming(paxos::adopted_value)),
-    ("winner-leads", Plain(raft::is_winner_leading)),
-    ("write-committed", Plain(raft::is_write_committed)),
-    ("lost-write", Naming(raft::lost_write)),
-    ("disruption", Naming(raft::disruption)),
-];
+/// The observations that belong to no single protocol.
+pub(super) const GENERAL: &[(&str, Observation)] =
+    &[("nothing-altered", Plain(is_nothing_altered)), ("all-decoded", Plain(is_all_decoded))];
 
 impl Observation {
     /// Returns the values that the observation names, or `None` if `run` does not show it.

@@ -6,83 +6,15 @@ use lightcone_app::{lesson_file, protocol_task, task_link};
 use lightcone_course::lesson::syllabus;
 use lightcone_course::protocols;
 
-use super::Tap::{self, Clock, Command, Dot, Message, Seek};
-use super::{is_solved, opened_task, perform};
-
-/// A solution of each protocol's task.
-pub(super) const SOLUTIONS: [(&str, &[Tap]); 12] = [
-    ("request-retry", &[Dot("Pause", ("Vega", "<burn 1", 0)), Dot("Resume", ("Kourou", "burn 2", 2))]),
-    (
-        "failover",
-        &[
-            Message("Lose", ("Server A", "beat", 1)),
-            Message("Lose", ("Server A", "beat", 2)),
-            Message("Lose", ("Server A", "beat", 3)),
-        ],
-    ),
-    ("ntp", &[Clock(100, ("Server", "Reply", 0))]),
-    (
-        "causal-broadcast",
-        &[
-            Message("Lose", ("Kourou", "target", 1)),
-            Dot("Crash", ("Kourou", "target", 0)),
-            Dot("Crash", ("Svalbard", "point", 0)),
-        ],
-    ),
-    (
-        "gossip",
-        &[
-            Dot("Crash", ("Vega", "News", 0)),
-            Dot("Crash", ("Lyra", "News", 0)),
-            Dot("Crash", ("Hydra", "learns", 0)),
-        ],
-    ),
-    ("snapshot", &[Message("Deliver first", ("Kourou", "pays 30", 0))]),
-    ("lease", &[Dot("Pause", ("Kourou", "<is 0", 0)), Dot("Resume", ("Svalbard", "<is 0", 0))]),
-    (
-        "quorum-store",
-        &[
-            Message("Lose", ("Alice", "write", 0)),
-            Message("Lose", ("Alice", "write", 1)),
-            Seek(("Bob", "reads", 0)),
-            Command("Bob reads"),
-            Message("Lose", ("Replica 3", "has", 1)),
-        ],
-    ),
-    (
-        "crdt",
-        &[
-            Message("Lose", ("Ann", "State", 0)),
-            Message("Lose", ("Ann", "State", 1)),
-            Dot("Crash", ("Ann", "adds a gift", 0)),
-        ],
-    ),
-    (
-        "two-phase-commit",
-        &[
-            Message("Lose", ("Coordinator", "go", 2)),
-            Message("Lose", ("Coordinator", "go", 3)),
-            Dot("Crash", ("Coordinator", "go", 1)),
-            Dot("Crash", ("Lyra", "<go", 0)),
-        ],
-    ),
-    ("paxos", &[Message("Lose", ("Ann", "Accept", 0)), Message("Lose", ("Ann", "Accept", 1))]),
-    (
-        "raft",
-        &[
-            Dot("Crash", ("Lyra", "ack 1", 0)),
-            Dot("Restart Lyra", ("Lyra", "crash", 0)),
-            Dot("Crash", ("Vega", "commits", 0)),
-            Dot("Restart Vega", ("Vega", "crash", 0)),
-        ],
-    ),
-];
+use super::Tap::{self, Clock, Command, Dot, Message};
+use super::{is_solved, opened_task, perform, solution};
 
 #[test]
 fn every_task_is_unsolved_until_the_last_tap_of_a_solution_that_needs_its_whole_target() {
-    for (protocol, taps) in SOLUTIONS {
-        let mut model = opened_task(task_link::built_in_id(protocol).expect("a task"));
-        for tap in taps {
+    for protocol in protocols::headings().iter().map(|it| it.id) {
+        let Some(id) = task_link::built_in_id(protocol) else { continue };
+        let mut model = opened_task(id);
+        for tap in &solution(protocol) {
             assert!(!is_solved(&model), "{protocol} is solved before {tap:?}");
             perform(&mut model, &[*tap]);
         }
@@ -93,10 +25,12 @@ fn every_task_is_unsolved_until_the_last_tap_of_a_solution_that_needs_its_whole_
 }
 
 #[test]
-fn every_protocol_has_a_task_with_a_hint_that_a_course_can_list_outside_the_module() {
-    let ids = Vec::from_iter(protocols::headings().iter().filter_map(|it| task_link::built_in_id(it.id)));
-    assert_eq!(ids, task_link::BUILT_IN);
-    assert_eq!(ids.len(), protocols::headings().len());
+fn every_task_has_a_hint_and_a_course_can_list_it_outside_the_module() {
+    let ids = task_link::BUILT_IN;
+    for (id, (protocol, _)) in ids.iter().zip(protocols::catalogue::TASKS) {
+        assert!(id.starts_with(&format!("task-{protocol}-")), "{id}");
+        assert!(task_link::built_in_id(protocol).is_some(), "{protocol}");
+    }
     let list = course_link::parse(&format!("?lessons={}", ids.join(","))).expect("a course");
     assert_eq!((list.entries.len(), list.problems), (ids.len(), Vec::new()));
     for id in ids {

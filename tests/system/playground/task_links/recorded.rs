@@ -1,23 +1,31 @@
 //! Checks that tasks that teachers have set keep their runs and their solutions.
+//!
+//! The `recorded.txt` in a protocol's folder has two kinds of line. A run's outline is its end in nanoseconds and the
+//! start of its trace hash.
+//!
+//! ```text
+//! start PROTOCOL VERSION OUTLINE
+//! task ID OUTLINE-OF-GIVEN-RUN SOLUTION'S-SETTING SOLUTION'S-ACTIONS OUTLINE-OF-SOLUTION
+//! ```
 
 use std::sync::Arc;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lightcone_app::lab::address::link_to_end;
-use lightcone_app::protocol_task;
+use lightcone_app::{protocol_task, task_link};
 use lightcone_course::protocols::task::ProtocolTask;
 use lightcone_course::protocols::{self, Protocol};
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::sim::{Action, Codec, Tape};
 
-use super::opened_task;
+use super::{opened_task, perform, solution};
+use crate::playground::folders;
 
-const RECORDS: &str = include_str!("recorded.txt");
-const PROTOCOLS: &str = lightcone_course::protocols::catalogue::ENTRIES;
+const PROTOCOLS: &str = protocols::catalogue::ENTRIES;
 
 const ADVICE: &str = "Tasks that teachers have set must keep their runs, so do not edit recorded.txt. Follow \"Changing a \
-                      healthy run\" in docs/development/extending.md: copy the former entry to former_starts.txt.";
+                      healthy run\" in docs/development/protocol.md: copy the former entry to former_starts.txt.";
 
 /// Describes a run by its end and its trace hash there.
 fn outline(protocol: &Protocol, run: &RunSpec) -> String {
@@ -31,7 +39,11 @@ fn task(id: &str) -> Arc<ProtocolTask> {
 }
 
 fn records(kind: &str) -> impl Iterator<Item = Vec<&'static str>> {
-    RECORDS.lines().map(|line| Vec::from_iter(line.split(' '))).filter(move |fields| fields[0] == kind)
+    let files = protocols::headings().iter().map(|it| folders::read(it.id, "recorded.txt"));
+    files
+        .flat_map(str::lines)
+        .map(|line| Vec::from_iter(line.split(' ')))
+        .filter(move |fields| fields[0] == kind)
 }
 
 #[test]
@@ -41,7 +53,8 @@ fn every_version_of_every_healthy_start_keeps_its_run() {
             let protocol = protocols::load_start(heading.id, version).expect("a start");
             let line = format!("start {} {version} {}", heading.id, outline(&protocol, &protocol.run.spec));
             let recorded = records("start").find(|it| it[1..3] == [heading.id, &version.to_string()]);
-            let recorded = recorded.unwrap_or_else(|| panic!("add this line to recorded.txt:\n{line}"));
+            let recorded =
+                recorded.unwrap_or_else(|| panic!("add this line to {}/recorded.txt:\n{line}", heading.id));
             assert_eq!(line, recorded.join(" "), "{ADVICE}");
         }
     }
@@ -49,7 +62,6 @@ fn every_version_of_every_healthy_start_keeps_its_run() {
 
 #[test]
 fn recorded_solutions_still_solve_their_tasks_with_the_same_runs() {
-    let mut solved = Vec::new();
     for fields in records("task") {
         let [_, id, given, setting, actions, end] = fields[..] else { panic!("{fields:?}") };
         let task = task(id);
@@ -60,9 +72,24 @@ fn recorded_solutions_still_solve_their_tasks_with_the_same_runs() {
         let outlines = [&task.start, &run].map(|run| outline(&task.protocol, run));
         assert_eq!(outlines, [given, end], "{id}: {ADVICE}");
         assert!(task.is_solved_by(&run) && !task.is_solved_by(&task.start), "{id}: {ADVICE}");
-        solved.push(task.protocol.heading.id);
     }
-    assert!(protocols::headings().iter().all(|it| solved.contains(&it.id)), "{solved:?}");
+}
+
+#[test]
+fn every_built_in_task_has_a_recorded_solution() {
+    for id in task_link::BUILT_IN {
+        if records("task").any(|it| it[1] == id) {
+            continue;
+        }
+        let (task, mut model, mut actions) = (task(id), opened_task(id), Vec::new());
+        let protocol = task.protocol.heading.id;
+        perform(&mut model, &solution(protocol));
+        let run = model.spec();
+        Codec::Compact.encode(&run.tape.actions().to_vec(), &mut actions);
+        let [given, end] = [&task.start, &run].map(|run| outline(&task.protocol, run));
+        let actions = URL_SAFE_NO_PAD.encode(actions);
+        panic!("add this line to {protocol}/recorded.txt:\ntask {id} {given} - {actions} {end}");
+    }
 }
 
 #[test]

@@ -8,10 +8,7 @@ use lightcone_course::protocols::task::FaultKind;
 use lightcone_course::scenes;
 
 use super::Tap::{self, Message};
-use super::built_in::SOLUTIONS;
-use super::{is_solved, opened_task, perform};
-
-const QUORUM: &[Tap] = SOLUTIONS[7].1;
+use super::{is_solved, opened_task, perform, solution};
 
 fn lab(id: &str, taps: &[Tap]) -> Model {
     let mut model = Model::new(scenes::OPENING);
@@ -33,12 +30,12 @@ fn first_draft(model: &Model) -> Draft {
 
 #[test]
 fn student_solves_a_task_that_was_set_from_the_teachers_run() {
-    let draft = first_draft(&lab("quorum-store", QUORUM));
+    let draft = first_draft(&lab("quorum-store", &solution("quorum-store")));
     assert_eq!((draft.task.goal().as_str(), draft.task.target), ("Violate Linearizability", 3));
     assert_eq!(draft.task.kinds, [FaultKind::Lose]);
     let mut student = opened_task(&draft.task.id().expect("an ID"));
     assert!(protocol::is_unchanged(&student) && !is_solved(&student));
-    perform(&mut student, QUORUM);
+    perform(&mut student, &solution("quorum-store"));
     assert!(is_solved(&student));
 }
 
@@ -50,7 +47,7 @@ fn id_does_not_depend_on_the_solution() {
 
 #[test]
 fn form_refuses_limits_that_the_teachers_run_exceeds() {
-    let mut draft = first_draft(&lab("quorum-store", QUORUM));
+    let mut draft = first_draft(&lab("quorum-store", &solution("quorum-store")));
     draft.task.target = 2;
     assert!(draft.check().unwrap_err().starts_with("Enter a target from 3 to 99."));
     (draft.task.target, draft.task.kinds) = (4, vec![FaultKind::Crash]);

@@ -97,3 +97,12 @@ fn missing_message(run: &Evidence<'_>, has_failed: fn(&Trace, MessageId) -> bool
         ("receiver", names(run, &[trace.receiver(message)])),
     ])
 }
+
+pub(super) const TABLE: super::Table = super::Table {
+    properties: &[("snapshot-conserved", conserved), ("snapshot-complete", complete)],
+    milestones: &[("snapshot-complete", say!("milestone.snapshot"), total)],
+    observations: &[
+        ("undecoded-message", super::Naming(undecoded_message)),
+        ("message-to-crashed-node", super::Naming(message_to_crashed_node)),
+    ],
+};

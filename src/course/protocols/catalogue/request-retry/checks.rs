@@ -43,3 +43,9 @@ pub(super) fn acknowledged(run: &Evidence<'_>) -> PropertyState {
 pub(super) fn last_acknowledgement(run: &Evidence<'_>) -> Option<EventId> {
     events(run, EventKind::Decide, DONE).next_back()
 }
+
+pub(super) const TABLE: super::Table = super::Table {
+    properties: &[("requests-executed", executed), ("requests-acknowledged", acknowledged)],
+    milestones: &[("requests-acknowledged", say!("milestone.requests"), last_acknowledgement)],
+    observations: &[],
+};

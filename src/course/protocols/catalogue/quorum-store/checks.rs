@@ -129,3 +129,13 @@ fn outdated_read(run: &Evidence<'_>, kind: NoteKind) -> Option<Values> {
         ])
     })
 }
+
+pub(super) const TABLE: super::Table = super::Table {
+    properties: &[("answered", answered)],
+    milestones: &[("answered", say!("milestone.operations"), last_reply)],
+    observations: &[
+        ("missed-write", super::Naming(missed_write)),
+        ("backward-read", super::Naming(backward_read)),
+        ("small-quorums", super::Plain(has_small_quorums)),
+    ],
+};

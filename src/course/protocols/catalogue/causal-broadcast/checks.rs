@@ -99,3 +99,17 @@ pub(super) fn has_point_overtaken_target(run: &Evidence<'_>) -> bool {
     let arrival = |delivery| trace.first_arrival(trace.message(delivery)?);
     arrival(point).zip(target.and_then(arrival)).is_some_and(|(point, target)| point < target)
 }
+
+pub(super) const TABLE: super::Table = super::Table {
+    properties: &[
+        ("broadcast-causal-order", causal_order),
+        ("broadcast-integrity", integrity),
+        ("broadcast-delivered", delivered),
+    ],
+    milestones: &[("broadcast-delivered", say!("milestone.broadcast"), last_delivery)],
+    observations: &[
+        ("missed-broadcast", super::Naming(missed)),
+        ("all-delivered", super::Plain(is_all_delivered)),
+        ("point-overtook-target", super::Plain(has_point_overtaken_target)),
+    ],
+};

@@ -95,3 +95,13 @@ pub(super) fn is_lease_after_expiry(run: &Evidence<'_>) -> bool {
     let is_before = |it| run.trace().node(it) == lease.node && run.trace().at(it) <= lease.from;
     events(run, EventKind::Timer, "lease over").any(is_before)
 }
+
+pub(super) const TABLE: super::Table = super::Table {
+    properties: &[("lease-one-holder", one_holder), ("lease-progress", progress)],
+    milestones: &[("lease-progress", say!("milestone.lease"), second_increment)],
+    observations: &[
+        ("increment-stored", super::Plain(is_increment_stored)),
+        ("increment-under-lease", super::Plain(is_increment_under_lease)),
+        ("lease-after-expiry", super::Plain(is_lease_after_expiry)),
+    ],
+};

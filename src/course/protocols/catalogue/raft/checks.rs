@@ -135,3 +135,14 @@ pub(super) fn disruption(run: &Evidence<'_>) -> Option<Values> {
     }
     Some(vec![("former", name_at(run, former)), ("rivals", names(run, &rivals))])
 }
+
+pub(super) const TABLE: super::Table = super::Table {
+    properties: &[("raft-progress", progress)],
+    milestones: &[("raft-progress", say!("milestone.raft"), operations::last_reply)],
+    observations: &[
+        ("winner-leads", super::Plain(is_winner_leading)),
+        ("write-committed", super::Plain(is_write_committed)),
+        ("lost-write", super::Naming(lost_write)),
+        ("disruption", super::Naming(disruption)),
+    ],
+};

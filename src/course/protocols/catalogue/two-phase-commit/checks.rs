@@ -74,3 +74,16 @@ pub(super) fn is_told_by_peer(run: &Evidence<'_>) -> bool {
 pub(super) fn last_decision(run: &Evidence<'_>) -> Option<EventId> {
     events(run, EventKind::Decide, COMMITS).chain(events(run, EventKind::Decide, ABORTS)).max()
 }
+
+pub(super) const TABLE: super::Table = super::Table {
+    properties: &[
+        ("commit-agreement", agreement),
+        ("commit-validity", validity),
+        ("commit-termination", termination),
+    ],
+    milestones: &[("commit-termination", say!("milestone.commit"), last_decision)],
+    observations: &[
+        ("all-in-doubt", super::Plain(are_all_in_doubt)),
+        ("told-by-peer", super::Plain(is_told_by_peer)),
+    ],
+};

@@ -83,3 +83,12 @@ pub(super) fn takeover_on_resuming(run: &Evidence<'_>) -> Option<Values> {
     }
     Some(vec![("standby", name_at(run, timeout)), ("primary", trace.shown_name(earlier.node).to_owned())])
 }
+
+pub(super) const TABLE: super::Table = super::Table {
+    properties: &[("failover-one-primary", one_primary), ("failover-available", available)],
+    milestones: &[],
+    observations: &[
+        ("stale-write-rejected", super::Plain(is_stale_write_rejected)),
+        ("takeover-on-resuming", super::Naming(takeover_on_resuming)),
+    ],
+};

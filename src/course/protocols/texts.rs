@@ -1,0 +1,61 @@
+//! Finds the texts in the protocols' folders that a translation can replace.
+//!
+//! `xtask` includes this file to write the site's string catalogue, so it must use only the standard library.
+
+use super::catalogue::{ENTRIES, RULES, TASKS};
+
+/// Returns the texts of all entries, tasks and rules, each with its key. A key may occur more than once. The page must
+/// not call this, or it would download all of them early.
+pub fn all() -> Vec<(String, &'static str)> {
+    // Such a key repeats its text, so a reworded sentence never keeps an outdated translation.
+    let keyed = |prefix: &str, text: &'static str| (format!("{prefix}.{}", text.replace(':', ";")), text);
+    let mut all = Vec::new();
+    for text in lines(ENTRIES).flat_map(|(key, value)| of_entry(key, value)) {
+        if text.matches(char::is_alphabetic).count() > 1 {
+            all.push(keyed("stage", text));
+        }
+    }
+    for (id, file) in TASKS {
+        all.extend(lines(file).filter_map(|(key, text)| Some((task_key(id, key)?, text))));
+    }
+    for (_, file) in RULES {
+        all.extend(lines(file).filter_map(|(key, value)| Some(keyed("rule", of_rules(key, value)?))));
+    }
+    all
+}
+
+fn lines(file: &str) -> impl Iterator<Item = (&str, &str)> {
+    file.lines().filter_map(|line| line.split_once(": "))
+}
+
+fn of_entry<'t>(key: &str, value: &'t str) -> Vec<&'t str> {
+    let fields = value.split(" | ");
+    let annotation = value.split_once(" = ").map_or("", |(_nodes, text)| text);
+    match key {
+        "title" | "summary" => vec![value],
+        "setting" => fields.skip(1).filter_map(|field| field.rsplit(" = ").next()).collect(),
+        "note" => fields.take(1).collect(),
+        "command" => fields.step_by(2).collect(),
+        "property" | "scenario" | "step" | "news" | "headline" | "saved" => fields.skip(1).collect(),
+        "role" => vec![annotation],
+        // A part that is only a placeholder has nothing to translate.
+        "band" => annotation.split(" | ").filter(|part| part.strip_circumfix('{', '}').is_none()).collect(),
+        _ => Vec::new(),
+    }
+}
+
+fn task_key(protocol: &str, key: &str) -> Option<String> {
+    match key {
+        "goal" => Some(format!("built-in-task.{protocol}")),
+        "text" | "hint" | "why" => Some(format!("built-in-task.{protocol}.{key}")),
+        _ => Some(format!("built-in-task.{protocol}.{}", key.strip_prefix("missed ")?)),
+    }
+}
+
+fn of_rules<'t>(key: &str, value: &'t str) -> Option<&'t str> {
+    match key.split(' ').next()? {
+        "role" => value.split(" | ").next(),
+        "title" | "says" | "choice" => Some(value),
+        _ => None,
+    }
+}
