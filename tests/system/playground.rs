@@ -15,6 +15,7 @@ mod edited_imports;
 mod edits;
 mod exports;
 mod flips;
+mod folders;
 mod frames;
 mod gallery;
 mod imports;

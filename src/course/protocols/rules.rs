@@ -1,19 +1,18 @@
 //! The pseudocode of the classic protocols, and its connection to the branches that their programs record.
 //!
-//! Each protocol has a file in `protocols/rules`, whose format `docs/development/extending.md` describes.
+//! Each protocol has a `rules.txt` in its folder, whose format `docs/development/protocol.md` describes.
 
 mod condition;
 mod loaded;
 mod parser;
 mod path;
 mod state;
-mod texts;
 mod values;
 
 use lightcone_engine::sim::Settings;
 
 pub use self::condition::Condition;
-pub use self::loaded::{catalogue, is_recording_program, of, provide};
+pub use self::loaded::{is_recording_program, of, provide};
 pub use self::parser::parse;
 pub use self::path::{Outcome, Path, ShownLine};
 pub use self::state::StateField;

@@ -11,7 +11,7 @@ use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::Engine;
 use lightcone_programs::raft::{Server, labels};
 
-const FILE: &str = lightcone_course::protocols::catalogue::ENTRIES;
+const FILE: &str = protocols::catalogue::ENTRIES;
 
 const LOSS: &str = "reliable = broken; reliable.loss = 30%; reliable.duplicate = 20%";
 const TAMPERING: &str = "secure = broken; secure.taps = 10000; secure.tamper = 70%";

@@ -11,7 +11,9 @@ use lightcone_course::scenes::Verdict;
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Actor, Context, Engine};
 
-const FILE: &str = lightcone_course::protocols::catalogue::ENTRIES;
+use super::folders::all_cases;
+
+const FILE: &str = protocols::catalogue::ENTRIES;
 
 const TAMPERING: &str = "secure = broken; secure.taps = 10000; secure.tamper = 70%";
 /// The number of seeds within which a random fault must cause a failure.
@@ -44,76 +46,33 @@ enum Cause {
     Decision(&'static [&'static str], &'static str),
 }
 
+/// The violations that need a broken program. The others are in each protocol's `tests.txt`.
 const VIOLATIONS: &[(&str, &str, Cause)] = &[
-    ("request-retry", "burns-once", Cause::Set("drop 1st send at S")),
-    ("request-retry", "requests-executed", Cause::Decision(&["G"], "done")),
-    ("failover", "failover-one-primary", Cause::Set("at 4 s pause A")),
-    ("failover", "intact", Cause::Set("at 4 s pause A; at 9 s resume A")),
     ("ntp", "ntp-error-bound", Cause::Edit("(t3 - t4)) / 2", "(t3 - t4))")),
     ("ntp", "ntp-accuracy", Cause::Edit("((t2 - t1) + (t3 - t4)) / 2", "t3 - t4")),
-    ("causal-broadcast", "broadcast-causal-order", Cause::Set("answer-first.reads = as-it-comes")),
-    ("causal-broadcast", "broadcast-integrity", Cause::Tampering),
-    ("gossip", "gossip-integrity", Cause::Tampering),
-    ("snapshot", "snapshot-conserved", Cause::Set("audit.writes-down = at-noon")),
-    ("lease", "none-lost", Cause::Set("at 5.8 s pause G1; at 19.5 s resume G1")),
-    ("lease", "lease-one-holder", Cause::Set("at 5.8 s pause G1")),
-    (
-        "quorum-store",
-        "linearizable",
-        Cause::Set(
-            "two-questions.writes = one; two-questions.reads = one; at 1 s partition A, M1; \
-             at 2 s write 2 at A; at 3 s read at B",
-        ),
-    ),
     ("crdt", "crdt-validity", Cause::Edit(".max(theirs[who])", " + theirs[who]")),
-    ("two-phase-commit", "commit-agreement", Cause::Set("in-doubt.doubt = give-up; at 0.3 s isolate P1")),
-    ("two-phase-commit", "commit-validity", Cause::Decision(&["C"], "goes")),
     ("paxos", "paxos-agreement", Cause::Edit("self.highest.max(accepted)", "None")),
-    ("raft", "election-safety", Cause::Decision(&["S1", "S2"], "leads")),
-    (
-        "raft",
-        "state-machine-safety",
-        Cause::Set(
-            "raft.bug = volatile-log; at 1 s crash S1; at 1 s crash S2; at 1 s crash S3; at 2 s restart S1; \
-             at 2 s restart S2",
-        ),
-    ),
 ];
 
-/// Each liveness property with actions that block it, and the start of its detail.
-const BLOCKS: &[(&str, &str, &str, &str)] = &[
-    ("request-retry", "requests-acknowledged", "at 2.5 s pause S", "Kourou is still waiting"),
-    (
-        "failover",
-        "failover-available",
-        "at 10 s crash B; at 10 s pause A",
-        "the primary, Server A, is paused",
-    ),
-    ("failover", "failover-available", "at 10 s pause F", "the shared file is still waiting"),
-    ("failover", "failover-available", "at 10 s crash F", "the shared file is down"),
-    ("ntp", "ntp-accuracy", "at 0 s pause Server", "the client has no estimate"),
-    ("ntp", "ntp-reachability", "at 3 s pause Server", "Client is still waiting"),
-    ("causal-broadcast", "broadcast-delivered", "at 0 s isolate S17", "Vega is still waiting"),
-    ("gossip", "gossip-delivery", "at 0 s isolate Mira", "the latest news has not reached Mira"),
-    ("snapshot", "snapshot-complete", "at 0 s pause G2", "Kourou and Perth are still waiting"),
-    ("lease", "lease-progress", "at 5 s pause A", "Kourou and Svalbard are still waiting"),
-    ("quorum-store", "answered", "at 1 s read at B; at 1.01 s pause B", "Bob is still waiting"),
-    ("crdt", "crdt-convergence", "at 0 s isolate Bo", "some updates have not reached"),
-    ("two-phase-commit", "commit-termination", "at 0.3 s pause C", "Vega, Lyra and Orion are still waiting"),
-    ("paxos", "paxos-termination", "at 0 s pause Vega; at 0 s pause Lyra", "Ann and Bo are still waiting"),
-    (
-        "raft",
-        "raft-progress",
-        "at 1 s pause S2; at 1 s pause S3",
-        "the leader, Vega, cannot reach a majority",
-    ),
-    (
-        "raft",
-        "raft-progress",
-        "at 1 s pause S1; at 1 s pause S2; at 1 s pause S3",
-        "the leader, Vega, is paused",
-    ),
-];
+/// Returns each protocol, safety property and way to violate it.
+fn violations() -> Vec<(&'static str, &'static str, Cause)> {
+    let mut all = VIOLATIONS.to_vec();
+    for (id, fields) in all_cases("violate") {
+        let cause = match fields[1..] {
+            ["set", set] => Cause::Set(set),
+            ["tampering"] => Cause::Tampering,
+            ["decision", nodes, label] => Cause::Decision(Vec::from_iter(nodes.split(", ")).leak(), label),
+            _ => panic!("{id}/tests.txt: {fields:?} is not a way to violate a property"),
+        };
+        all.push((id, fields[0], cause));
+    }
+    all
+}
+
+/// Returns each protocol and liveness property, with actions that block it and the start of its detail.
+fn blocks() -> Vec<(&'static str, &'static str, &'static str, &'static str)> {
+    Vec::from_iter(all_cases("block").map(|(id, fields)| (id, fields[0], fields[1], fields[2])))
+}
 
 /// Returns `property` at the end of a run of the protocol `id`.
 fn judged(id: &str, property: &str, cause: Cause, seed: Option<u64>) -> Property {
@@ -153,13 +112,17 @@ fn judged(id: &str, property: &str, cause: Cause, seed: Option<u64>) -> Property
 fn every_property_has_a_failing_example() {
     // Protocols that run the same scene share the example of a property.
     let scene = |id| protocols::load(id).unwrap().run.spec.scene.id;
-    let violated = VIOLATIONS.iter().map(|it| (scene(it.0), it.1));
-    let covered = BTreeSet::from_iter(violated.chain(BLOCKS.iter().map(|it| (scene(it.0), it.1))));
+    let violated = violations().into_iter().map(|it| (scene(it.0), it.1));
+    let covered = BTreeSet::from_iter(violated.chain(blocks().into_iter().map(|it| (scene(it.0), it.1))));
     for heading in protocols::headings() {
         let protocol = protocols::load(heading.id).unwrap();
         let run = &protocol.run.spec;
         for property in protocol.properties(run, &run.start(), false) {
-            assert!(covered.contains(&(run.scene.id, property.id)), "add an example for {}", property.id);
+            assert!(
+                covered.contains(&(run.scene.id, property.id)),
+                "add an example for {} to tests.txt",
+                property.id
+            );
         }
     }
 }
@@ -170,13 +133,13 @@ fn safety_properties_can_be_violated() {
         Cause::Tampering => (1..=SEEDS).any(|seed| judged(id, property, cause, Some(seed)).is_violated()),
         _ => judged(id, property, cause, None).is_violated(),
     };
-    assert_eq!(Vec::from_iter(VIOLATIONS.iter().filter(|it| !is_violated(it)).map(|it| it.1)), [""; 0]);
+    assert_eq!(Vec::from_iter(violations().iter().filter(|it| !is_violated(it)).map(|it| it.1)), [""; 0]);
 }
 
 #[test]
 fn liveness_properties_are_blocked_rather_than_violated() {
     let mut wrong = Vec::new();
-    for &(id, property, set, detail) in BLOCKS {
+    for (id, property, set, detail) in blocks() {
         let property = judged(id, property, Cause::Set(set), None);
         if !(property.is_blocked && property.detail.starts_with(detail)) {
             wrong.push((set, property));

@@ -1,6 +1,7 @@
 //! Lists the Lab's protocols for the loader, the download limits and the strings, without compiling the package that runs them.
 
 #[path = "../../../src/course/protocols/catalogue.rs"]
+#[expect(dead_code, reason = "only the page needs the tasks' IDs and goals separately")]
 pub mod catalogue;
 
 /// One of the Lab's protocols.

@@ -34,12 +34,6 @@ pub fn of(id: &str) -> Option<&'static Rules> {
     if cfg!(feature = "split") { PROVIDED.get()?(id) } else { find(id) }
 }
 
-/// Returns the translatable texts of all built-in rules, each with its key. The page must not call this, or it
-/// would download the rules early.
-pub fn catalogue() -> impl Iterator<Item = (String, &'static str)> {
-    FILES.iter().flat_map(|file| super::texts::entries(file.1))
-}
-
 /// Returns whether `source` is the [program](Rules::program) of rules that are in use.
 pub fn is_recording_program(source: &str) -> bool {
     PARSED.iter().filter_map(OnceLock::get).flatten().any(|rules| rules.program.as_deref() == Some(source))

@@ -12,7 +12,7 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Act, Actor, Context, Engine, TimerId};
 use lightcone_programs::commit::Say;
 
-const FILE: &str = lightcone_course::protocols::catalogue::ENTRIES;
+const FILE: &str = protocols::catalogue::ENTRIES;
 const ADDRESSES: &str = include_str!("addresses.txt");
 
 fn settle(model: &mut Model) {

@@ -11,7 +11,7 @@ use crate::scenes::received::input_of;
 const CLIENT: NodeId = NodeId(0);
 const SERVER: NodeId = NodeId(1);
 
-/// The largest acceptable error of the estimate. The property's text in `protocols.txt` repeats this number.
+/// The largest acceptable error of the estimate. The property's text in `protocol.txt` repeats this number.
 const TOLERANCE: u64 = 10;
 
 /// The error that comes from rounding clock readings and halved values to whole milliseconds.
@@ -135,3 +135,16 @@ pub(super) fn first_accurate_sample(run: &Evidence<'_>) -> Option<EventId> {
     let trace = run.trace();
     samples(trace).find(|it| it.error(trace) <= TOLERANCE).map(|it| it.event)
 }
+
+pub(super) const TABLE: super::Table = super::Table {
+    properties: &[
+        ("ntp-error-bound", error_bound),
+        ("ntp-accuracy", accuracy),
+        ("ntp-reachability", reachability),
+    ],
+    milestones: &[("ntp-accuracy", say!("milestone.ntp"), first_accurate_sample)],
+    observations: &[
+        ("clock-set-in-exchange", super::Plain(is_clock_set_in_exchange)),
+        ("clock-set-since-estimate", super::Plain(is_clock_set_since_estimate)),
+    ],
+};

@@ -73,3 +73,9 @@ pub(super) fn stranded_update(run: &Evidence<'_>) -> Option<Values> {
 pub(super) fn last_merge(run: &Evidence<'_>) -> Option<EventId> {
     events(run, EventKind::Local, TOTAL).next_back()
 }
+
+pub(super) const TABLE: super::Table = super::Table {
+    properties: &[("crdt-validity", validity), ("crdt-convergence", convergence)],
+    milestones: &[("crdt-convergence", say!("milestone.crdt"), last_merge)],
+    observations: &[("stranded-update", super::Naming(stranded_update))],
+};

@@ -128,3 +128,12 @@ pub(super) fn adopted_value(run: &Evidence<'_>) -> Option<Values> {
         Some(vec![("proposer", name_at(run, event)), ("wish", wish.to_owned()), ("value", value.to_owned())])
     })
 }
+
+pub(super) const TABLE: super::Table = super::Table {
+    properties: &[("paxos-agreement", agreement), ("paxos-termination", termination)],
+    milestones: &[("paxos-termination", say!("milestone.paxos"), last_decision)],
+    observations: &[
+        ("chosen-value", super::Naming(chosen_value)),
+        ("adopted-value", super::Naming(adopted_value)),
+    ],
+};

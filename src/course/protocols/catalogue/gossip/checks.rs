@@ -56,3 +56,9 @@ pub(super) fn delivery(run: &Evidence<'_>) -> PropertyState {
 pub(super) fn last_delivery(run: &Evidence<'_>) -> Option<EventId> {
     events(run, EventKind::Local, LEARNS).next_back()
 }
+
+pub(super) const TABLE: super::Table = super::Table {
+    properties: &[("gossip-integrity", integrity), ("gossip-delivery", delivery)],
+    milestones: &[("gossip-delivery", say!("milestone.gossip"), last_delivery)],
+    observations: &[],
+};
