@@ -7,26 +7,8 @@ use std::cell::Cell;
 use std::sync::OnceLock;
 
 use super::Rules;
+use crate::protocols::catalogue::RULES as FILES;
 use crate::protocols::programs;
-
-macro_rules! files {
-    ($($id:literal),*) => { [$(($id, include_str!(concat!($id, ".txt")))),*] };
-}
-
-const FILES: [(&str, &str); 12] = files![
-    "request-retry",
-    "failover",
-    "ntp",
-    "causal-broadcast",
-    "gossip",
-    "snapshot",
-    "lease",
-    "quorum-store",
-    "crdt",
-    "two-phase-commit",
-    "paxos",
-    "raft"
-];
 
 static PARSED: [OnceLock<Option<Rules>>; FILES.len()] = [const { OnceLock::new() }; FILES.len()];
 
@@ -50,12 +32,6 @@ fn find(id: &str) -> Option<&'static Rules> {
 /// Returns the rules of a built-in protocol, if they have loaded.
 pub fn of(id: &str) -> Option<&'static Rules> {
     if cfg!(feature = "split") { PROVIDED.get()?(id) } else { find(id) }
-}
-
-/// Returns the translatable texts of all built-in rules, each with its key. The page must not call this, or it
-/// would download the rules early.
-pub fn catalogue() -> impl Iterator<Item = (String, &'static str)> {
-    FILES.iter().flat_map(|file| super::texts::entries(file.1))
 }
 
 /// Returns whether `source` is the [program](Rules::program) of rules that are in use.

@@ -1,0 +1,94 @@
+//! The properties of a primary and its standby.
+
+use lightcone_engine::base::{Duration, NodeId};
+use lightcone_engine::sim::{EventKind, MessageState, NodeStatus, Note};
+use lightcone_programs::pair::{IN_CHARGE, TAKES_OVER};
+use lightcone_programs::standby::CONFLICT;
+use lightcone_programs::standby::epochs::{REJECTED, STORED};
+use lightcone_words::{say, translated};
+
+use super::observations::Values;
+use super::{PropertyState, events, first_overlap, name_at};
+use crate::scenes::Evidence;
+use crate::scenes::received::input_of;
+
+const FILE: NodeId = NodeId(0);
+
+/// The time for which a stored write shows that the file is available. A primary writes once per second.
+const MAX_WRITE_AGE: Duration = Duration::secs(3);
+
+/// Checks that no server takes over from a primary that is still running.
+pub(super) fn one_primary(run: &Evidence<'_>) -> PropertyState {
+    first_overlap(run, IN_CHARGE).map_or(PropertyState::Holds, |(earlier, later)| {
+        let [other, node] = [earlier.node, later.node].map(|it| run.trace().shown_name(it));
+        PropertyState::Violated(later.began, say!("property.failover.split", node, other), vec![later.node])
+    })
+}
+
+/// Checks that there is a running primary whose latest write was stored recently.
+pub(super) fn available(run: &Evidence<'_>) -> PropertyState {
+    let trace = run.trace();
+    let primaries = Vec::from_iter(trace.notes().filter(|note| note.words == IN_CHARGE && note.to.is_none()));
+    if primaries.iter().any(|primary| is_writing(run, primary)) {
+        return PropertyState::Holds;
+    }
+    let Some(latest) = primaries.last() else {
+        return PropertyState::Pending(translated!("property.failover.none").to_owned(), Vec::new());
+    };
+    if run.engine.status(FILE) == NodeStatus::Down {
+        return PropertyState::Pending(translated!("property.failover.file-down").to_owned(), vec![FILE]);
+    }
+    let node = trace.shown_name(latest.node);
+    let detail = match run.engine.status(latest.node) {
+        NodeStatus::Paused => say!("property.failover.paused", node),
+        NodeStatus::Up | NodeStatus::Down => say!("property.failover.cut-off", node),
+    };
+    PropertyState::Pending(detail, vec![latest.node])
+}
+
+fn is_writing(run: &Evidence<'_>, primary: &Note<'_>) -> bool {
+    let trace = run.trace();
+    let writes = events(run, EventKind::Send, "write")
+        .filter(|it| trace.node(*it) == primary.node && trace.at(*it) >= primary.from);
+    let latest =
+        writes.filter_map(|it| trace.message(it)).rfind(|it| trace.state(*it) != MessageState::InFlight);
+    let Some(arrival) = latest.and_then(|it| trace.first_arrival(it)) else { return false };
+    [primary.node, trace.node(arrival)].iter().all(|node| run.engine.status(*node) == NodeStatus::Up)
+        && run.engine.now().since(trace.at(arrival)) <= MAX_WRITE_AGE
+        && [STORED, CONFLICT]
+            .into_iter()
+            .flat_map(|label| events(run, EventKind::Local, label))
+            .any(|it| trace.turn_of(it) == trace.turn_of(arrival))
+}
+
+/// Returns whether the file has rejected a write from a server after the other had taken over.
+pub(super) fn is_stale_write_rejected(run: &Evidence<'_>) -> bool {
+    let trace = run.trace();
+    events(run, EventKind::Send, REJECTED).any(|rejection| {
+        let writer = trace.message(rejection).map(|message| trace.receiver(message));
+        let takeover = events(run, EventKind::Decide, TAKES_OVER).rfind(|it| *it < rejection);
+        takeover.is_some_and(|it| Some(trace.node(it)) != writer)
+    })
+}
+
+/// Names the `standby` that became a second primary as soon as its own pause ended, and the `primary`.
+pub(super) fn takeover_on_resuming(run: &Evidence<'_>) -> Option<Values> {
+    let trace = run.trace();
+    let (earlier, later) = first_overlap(run, IN_CHARGE)?;
+    let timeout = input_of(trace, later.began?)?;
+    let is_just_before =
+        |resume| resume < timeout && trace.node(resume) == later.node && trace.at(resume) == later.from;
+    if !trace.events().any(|event| trace.kind(event) == EventKind::Resume && is_just_before(event)) {
+        return None;
+    }
+    Some(vec![("standby", name_at(run, timeout)), ("primary", trace.shown_name(earlier.node).to_owned())])
+}
+
+pub(super) const TABLE: super::Table = super::Table {
+    properties: &[("failover-one-primary", one_primary), ("failover-available", available)],
+    milestones: &[],
+    observations: &[
+        ("stale-write-rejected", super::Plain(is_stale_write_rejected)),
+        ("takeover-on-resuming", super::Naming(takeover_on_resuming)),
+    ],
+};

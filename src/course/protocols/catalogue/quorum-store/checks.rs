@@ -1,0 +1,141 @@
+//! The availability of a store whose clients record their reads and writes.
+
+use lightcone_engine::base::{EventId, NodeId};
+use lightcone_engine::sim::{EventKind, NodeStatus, Note, NoteKind, Role};
+use lightcone_programs::customer::GAVE_UP;
+use lightcone_programs::store::QuorumClient;
+use lightcone_words::{say, translated};
+
+use super::observations::Values;
+use super::{PropertyState, events, names, reachable, running, waiting};
+use crate::scenes::Evidence;
+
+/// Describes a lone write that waits for the read quorum, which a small write quorum does not avoid.
+fn blocked_write(run: &Evidence<'_>, waiting: &[NodeId]) -> Option<String> {
+    let &[node] = waiting else { return None };
+    // Only some clients ask a quorum themselves.
+    let n = run.engine.program::<QuorumClient>(node)?.awaited_query()?;
+    Some(say!("property.write-queries", node = run.trace().shown_name(node), n))
+}
+
+/// Checks that every operation has been answered. One whose client has crashed leaves this undecided.
+pub(super) fn answered(run: &Evidence<'_>) -> PropertyState {
+    let trace = run.trace();
+    let operations = || trace.notes().filter(|note| note.kind.is_operation());
+    if operations().next().is_none() {
+        return PropertyState::Unknown(translated!("property.no-request").to_owned());
+    }
+    if let Some(event) = events(run, EventKind::Local, GAVE_UP).next() {
+        let node = trace.node(event);
+        return PropertyState::Violated(
+            Some(event),
+            say!("property.gave-up", node = trace.shown_name(node)),
+            vec![node],
+        );
+    }
+    let is_waiting = |node: &NodeId| {
+        let crash = events(run, EventKind::Crash, "crash").rfind(|event| trace.node(*event) == *node);
+        let is_open = |note: Note<'_>| note.to.is_none() && crash.is_none_or(|it| Some(it) < note.began);
+        operations().filter(|note| note.node == *node).any(is_open)
+    };
+    // A paused client still waits for its reply.
+    let clients = NodeId::first(run.engine.setup().nodes.len());
+    let clients = clients.filter(|node| run.engine.status(*node) != NodeStatus::Down);
+    match (waiting(run, clients.filter(is_waiting).collect()), operations().find(|note| note.to.is_none())) {
+        (PropertyState::Holds, Some(open)) => {
+            let node = trace.shown_name(open.node);
+            // Such a client may have had some of the replies that it needed.
+            let asks_replicas = (run.engine.setup().spawn)(open.node).as_any().is::<QuorumClient>();
+            PropertyState::Unknown(match asks_replicas {
+                true => say!("property.crashed-before-quorum", node),
+                false => say!("property.client-crashed", node),
+            })
+        }
+        (PropertyState::Holds, None) => quorums_in_reach(run),
+        (PropertyState::Pending(detail, nodes), _) => {
+            PropertyState::Pending(blocked_write(run, &nodes).unwrap_or(detail), nodes)
+        }
+        (outcome, _) => outcome,
+    }
+}
+
+/// Checks that past replies still say something about availability. They do not once a client can reach neither
+/// its read quorum nor its write quorum, or no client can reach both.
+fn quorums_in_reach(run: &Evidence<'_>) -> PropertyState {
+    let is_replica = |node: &&NodeId| run.engine.setup().nodes[node.index()].role != Role::Client;
+    let mut short = None;
+    let mut is_served = false;
+    for node in running(run) {
+        let Some(client) = run.engine.program::<QuorumClient>(node) else { continue };
+        let replicas = reachable(run, node).iter().filter(is_replica).count();
+        let [read, write] = client.quorums();
+        if replicas < read.min(write) {
+            return PropertyState::Unknown(say!("property.no-quorum", names = names(run, &[node])));
+        } else if replicas < read.max(write) {
+            short = Some([read, write]);
+        } else {
+            is_served = true;
+        }
+    }
+    match short.filter(|_| !is_served) {
+        None => PropertyState::Holds,
+        Some([n, write]) if n > write => PropertyState::Unknown(say!("property.no-read-quorum", n)),
+        Some([_, n]) => PropertyState::Unknown(say!("property.no-write-quorum", n)),
+    }
+}
+
+pub(super) fn last_reply(run: &Evidence<'_>) -> Option<EventId> {
+    run.trace().notes().filter(|note| note.kind.is_operation()).filter_map(|note| note.ended).max()
+}
+
+/// Returns whether a read quorum can be disjoint from a write quorum.
+pub(super) fn has_small_quorums(run: &Evidence<'_>) -> bool {
+    let setup = run.engine.setup();
+    let replicas = setup.nodes.iter().filter(|node| node.role != Role::Client).count();
+    NodeId::first(setup.nodes.len()).any(|node| {
+        let program = (setup.spawn)(node);
+        let client = program.as_any().downcast_ref::<QuorumClient>();
+        client.is_some_and(|client| client.quorums().iter().sum::<usize>() <= replicas)
+    })
+}
+
+/// Names a `reader` that got the `old` value after a `writer` had finished writing a `new` one.
+pub(super) fn missed_write(run: &Evidence<'_>) -> Option<Values> {
+    outdated_read(run, NoteKind::Write)
+}
+
+/// Names a `reader` that got the `old` value after it had read a `new` one.
+pub(super) fn backward_read(run: &Evidence<'_>) -> Option<Values> {
+    outdated_read(run, NoteKind::Read)
+}
+
+/// Finds a read that began after an operation of the given kind had ended, and returned an older value.
+fn outdated_read(run: &Evidence<'_>, kind: NoteKind) -> Option<Values> {
+    let trace = run.trace();
+    let of_kind = |kind| trace.notes().filter(move |note| note.kind == kind);
+    // One client writes, so its writes are ordered. The initial value is 0.
+    let values = Vec::from_iter([Some(0)].into_iter().chain(of_kind(NoteKind::Write).map(|it| it.number)));
+    let version = |note: &Note<'_>| values.iter().position(|value| *value == note.number);
+    of_kind(NoteKind::Read).find_map(|read| {
+        let own = version(&read)?;
+        let is_earlier = |it: &Note<'_>| it.ended.is_some() && it.ended <= read.began;
+        let is_relevant = |it: &Note<'_>| kind == NoteKind::Write || it.node == read.node;
+        let newer = of_kind(kind).rfind(|it| is_relevant(it) && is_earlier(it) && version(it) > Some(own))?;
+        Some(vec![
+            ("reader", names(run, &[read.node])),
+            ("writer", names(run, &[newer.node])),
+            ("old", read.number?.to_string()),
+            ("new", newer.number?.to_string()),
+        ])
+    })
+}
+
+pub(super) const TABLE: super::Table = super::Table {
+    properties: &[("answered", answered)],
+    milestones: &[("answered", say!("milestone.operations"), last_reply)],
+    observations: &[
+        ("missed-write", super::Naming(missed_write)),
+        ("backward-read", super::Naming(backward_read)),
+        ("small-quorums", super::Plain(has_small_quorums)),
+    ],
+};
