@@ -163,7 +163,7 @@ pub static OPENING: &Scene = &catalogue::crossed_letters::SCENE;
 /// `#home/switches` opens it in the Lab, the page for free experiments.
 pub static OF_LAB: &Scene = &catalogue::switches::SCENE;
 
-/// Looks up a scene by ID.
+/// Looks up a scene by ID. [`loaded::entry`] also tells whether a missing one may still load.
 pub fn find(id: &str) -> Option<&'static Scene> {
     // A teacher's lesson may have the ID of an unlisted scene.
     entry(id).map(|entry| entry.scene).filter(|_| id != drawing::ID)
@@ -177,7 +177,7 @@ pub fn with_lessons() -> impl Iterator<Item = &'static Scene> {
 
 /// Looks up a scene's catalogue entry by ID.
 pub(crate) fn entry(id: &str) -> Option<&'static Entry> {
-    loaded::entry(id)
+    loaded::entry(id).ok()
 }
 
 /// Returns the instruments (specialised state views) that `scene` declares.

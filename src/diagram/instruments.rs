@@ -189,7 +189,7 @@ impl PartLook {
 /// Fails if the instrument's settings do not match the run. The message tells the lesson's author how to
 /// correct them.
 pub fn draw(input: &Input<'_>) -> Result<Instrument, String> {
-    loaded::drawer().ok_or(say!("instrument.not-loaded"))?(input)
+    loaded::DRAW_INSTRUMENT.get().map_err(|_| say!("instrument.not-loaded"))?(input)
 }
 
 fn draw_by_kind(input: &Input<'_>) -> Result<Instrument, String> {

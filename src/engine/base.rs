@@ -7,12 +7,14 @@
 //! | [`Seed`], [`Chance`], [`Cause`], [`Draw`] | Deterministic random streams, selected by a key |
 //! | [`Ratio`], [`TokenBucket`] | Exact probabilities and rate limits |
 //! | [`Doc`] | The module comment of a catalogue entry, split into sections |
+//! | [`late`] | Code that the release page loads after its callers |
 //! | [`Sort`], [`map_of`], [`reserve_heap`] | Helpers that keep the WebAssembly module small and fast |
 
 mod bucket;
 mod chance;
 mod doc;
 mod ids;
+pub mod late;
 mod ratio;
 mod sort;
 mod time;

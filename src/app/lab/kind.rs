@@ -202,7 +202,12 @@ pub(crate) fn outcome(model: &Model) -> Option<Caption> {
         RunKind::Protocol(_) => {
             let mut caption = protocol::caption(model)?;
             caption.text.extend(
-                loaded::effects().and_then(|it| (it.note)(model)).into_iter().flat_map(|note| [" ", note]),
+                loaded::EFFECTS
+                    .get()
+                    .ok()
+                    .and_then(|it| (it.note)(model))
+                    .into_iter()
+                    .flat_map(|note| [" ", note]),
             );
             Some(caption)
         }

@@ -1,12 +1,8 @@
-//! Finds the code that only the Lab needs, although every screen's `Model` can reach it. Outside the release page, it
-//! is always there.
-//!
-//! A direct call would add that code to a lesson's download. With the feature `split`, it can therefore be called only
-//! after a chunk has registered it.
-
-use std::cell::Cell;
+//! The code that only the Lab needs, although every screen's `Model` can reach it. A direct call would add that code to
+//! a lesson's download.
 
 use lightcone_engine::base::{EventId, MessageId};
+use lightcone_engine::late;
 
 use super::effect;
 use super::rules::predict::{Question, questions};
@@ -28,41 +24,16 @@ pub(super) struct Explainer {
     pub questions: fn(&Model) -> Vec<Question>,
 }
 
-const EFFECTS: Effects =
-    Effects { sentence: effect::sentence, note: effect::note, named_message: effect::named_message };
-const EXPLAINER: Explainer =
-    Explainer { explain: |model, event| rules::replay(model)?.explain(event), questions: questions::list };
+late! {
+    pub(super) const EFFECTS: Late<Effects> =
+        Effects { sentence: effect::sentence, note: effect::note, named_message: effect::named_message };
+    pub fn provide_effects;
 
-thread_local! {
-    static PROVIDED_EFFECTS: Cell<Option<Effects>> = const { Cell::new(None) };
-    static PROVIDED_TASKS: Cell<Option<protocol_task::Hooks>> = const { Cell::new(None) };
-    static PROVIDED_EXPLAINER: Cell<Option<Explainer>> = const { Cell::new(None) };
-}
+    pub(super) const EXPLAINER: Late<Explainer> =
+        Explainer { explain: |model, event| rules::replay(model)?.explain(event), questions: questions::list };
+    pub fn provide_explainer;
 
-/// Registers the code that describes the effects of faults.
-pub fn provide_effects() {
-    PROVIDED_EFFECTS.set(Some(EFFECTS));
-}
-
-/// Registers the protocols' rules, and the code that explains a step with them.
-pub fn provide_rules() {
-    lightcone_course::protocols::rules::provide();
-    PROVIDED_EXPLAINER.set(Some(EXPLAINER));
-}
-
-/// Registers the code of the lesson steps that run a protocol.
-pub fn provide_tasks() {
-    PROVIDED_TASKS.set(Some(protocol_task::HOOKS));
-}
-
-pub(crate) fn tasks() -> Option<protocol_task::Hooks> {
-    if cfg!(feature = "split") { PROVIDED_TASKS.get() } else { Some(protocol_task::HOOKS) }
-}
-
-pub(super) fn effects() -> Option<Effects> {
-    if cfg!(feature = "split") { PROVIDED_EFFECTS.get() } else { Some(EFFECTS) }
-}
-
-pub(super) fn explainer() -> Option<Explainer> {
-    if cfg!(feature = "split") { PROVIDED_EXPLAINER.get() } else { Some(EXPLAINER) }
+    /// The code of the lesson steps that run a protocol.
+    pub(crate) const TASKS: Late<protocol_task::Hooks> = protocol_task::HOOKS;
+    pub fn provide_tasks;
 }

@@ -362,8 +362,12 @@ pub(crate) fn caption(model: &Model) -> Option<Caption> {
     let explanation = current(model)?.explanation(property, &model.spec(), model.engine());
     let detail = explanation.filter(|_| failed.is_some()).unwrap_or_else(|| property.detail.clone());
     // The sentence below the caption may already give the detail, along with its cause.
-    let is_repeated =
-        loaded::effects().and_then(|it| (it.sentence)(model)).unwrap_or_default().contains(&property.detail);
+    let is_repeated = loaded::EFFECTS
+        .get()
+        .ok()
+        .and_then(|it| (it.sentence)(model))
+        .unwrap_or_default()
+        .contains(&property.detail);
     let text = match detail.strip_prefix(&property.detail).filter(|_| is_repeated) {
         Some(rest) => say!("caption.sentence", what = verdict + rest),
         None => say!("protocol.with-detail", verdict, detail),

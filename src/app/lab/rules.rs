@@ -19,12 +19,12 @@ use crate::Model;
 
 /// Returns the rules of the open protocol, if it has any and they have loaded.
 pub fn of(model: &Model) -> Option<&'static Rules> {
-    rules::of(protocol::current(model)?.heading.id)
+    rules::of(protocol::current(model)?.heading.id).ok()
 }
 
 /// Explains an event of the open protocol's whole run, which may lie beyond the current position.
 pub fn explain(model: &Model, event: EventId) -> Option<Explanation> {
-    (super::loaded::explainer()?.explain)(model, event)
+    (super::loaded::EXPLAINER.get().ok()?.explain)(model, event)
 }
 
 /// Returns the record of the open protocol's whole run, which is made once for each change of the run.

@@ -15,7 +15,6 @@ mod question;
 mod search;
 mod text;
 
-use std::cell::Cell;
 use std::ops::Deref;
 use std::sync::Arc;
 
@@ -23,6 +22,7 @@ use lightcone_course::challenge::Score;
 use lightcone_course::lesson::Pick;
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::{Duration, TrueTime};
+use lightcone_engine::late;
 use lightcone_engine::sim::Position;
 
 pub use self::by_hand::HandMsg;
@@ -164,21 +164,15 @@ impl Deref for KindState {
     type Target = dyn Kind;
 
     fn deref(&self) -> &Self::Target {
-        let hooks = if cfg!(feature = "split") { PROVIDED_HOOKS.get() } else { Some(Self::hooks as Hooks) };
         // A step of another kind exists only after a lesson has loaded.
-        hooks.map_or(&text::Text, |hooks| hooks(self))
+        STEP_KINDS.get().map_or(&text::Text, |hooks| hooks(self))
     }
 }
 
-type Hooks = fn(&KindState) -> &(dyn Kind + 'static);
-
-thread_local! {
-    static PROVIDED_HOOKS: Cell<Option<Hooks>> = const { Cell::new(None) };
-}
-
-/// Registers the behaviour of lesson steps. The release page loads it with the lessons, so that the Lab opens without it.
-pub fn provide_step_kinds() {
-    PROVIDED_HOOKS.set(Some(KindState::hooks));
+late! {
+    /// The behaviour of lesson steps. The release page loads it with the lessons, so that the Lab opens without it.
+    const STEP_KINDS: Late<fn(&KindState) -> &(dyn Kind + 'static)> = KindState::hooks;
+    pub fn provide_step_kinds;
 }
 
 impl KindState {

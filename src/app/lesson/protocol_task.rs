@@ -59,7 +59,7 @@ pub(super) struct Step;
 
 impl Kind for Step {
     fn enter(&self, model: &mut Model, _: Entry) {
-        if let Some(hooks) = loaded::tasks() {
+        if let Ok(hooks) = loaded::TASKS.get() {
             (hooks.enter)(model);
         }
     }
@@ -85,7 +85,7 @@ pub fn current(model: &Model) -> Option<&Arc<ProtocolTask>> {
 }
 
 fn hooks(model: &Model) -> Option<Hooks> {
-    open(model).and(loaded::tasks())
+    open(model).and(loaded::TASKS.get().ok())
 }
 
 /// Judges the run after a change, and reverts a change that the open task forbids.

@@ -1,10 +1,8 @@
-//! The registry of scenes whose code is loaded. Outside the release page, this is all of them.
-//!
-//! The release page is split into WebAssembly chunks, and any chunk that referenced the catalogue would
-//! contain every scene. With the feature `split`, a scene can therefore be found only after a chunk has
-//! registered it.
+//! Finds the scenes whose code has loaded. In the release page, any chunk that referred to the catalogue would contain
+//! every scene.
 
-use std::cell::RefCell;
+use lightcone_engine::base::late::Missing;
+use lightcone_engine::late;
 
 use super::catalogue::{
     answer_first, audit, crossed_letters, failover, ghost, in_doubt, raft, switches, thruster, two_questions,
@@ -13,10 +11,10 @@ use super::extras::Entry;
 use super::{CATALOGUE, UNLISTED, debris, drawing, sandbox, shop};
 
 /// The scenes that the playground needs.
-pub static OF_PLAYGROUND: &[&Entry] = &[&shop::ENTRY];
+static OF_PLAYGROUND: &[&Entry] = &[&shop::ENTRY];
 
 /// The scenes that the built-in puzzles need: the sandbox, and the default scene of their lesson files.
-pub static OF_PUZZLES: &[&Entry] = &[&sandbox::WITHOUT_NARRATION, &crossed_letters::ENTRY];
+static OF_PUZZLES: &[&Entry] = &[&sandbox::WITHOUT_NARRATION, &crossed_letters::ENTRY];
 
 /// The scenes that the Lab can show before the lessons have loaded: those behind its gallery's cards, and the
 /// default scene.
@@ -36,37 +34,41 @@ pub static OF_GALLERY: &[&Entry] = &[
     &sandbox::ENTRY,
 ];
 
-thread_local! {
-    static PROVIDED: RefCell<Vec<&'static [&'static Entry]>> = const { RefCell::new(Vec::new()) };
+type Entries = &'static [&'static Entry];
+
+late! {
+    const PLAYGROUND_SCENES: Late<Entries> = OF_PLAYGROUND;
+    pub fn provide_playground;
+
+    const PUZZLE_SCENES: Late<Entries> = OF_PUZZLES;
+    pub fn provide_puzzles;
+
+    const GALLERY_SCENES: Late<Entries> = OF_GALLERY;
+    pub fn provide_gallery;
+
+    const ALL_SCENES: Late<[Entries; 2]> = [CATALOGUE, UNLISTED];
+    pub fn provide_all;
 }
 
-/// Registers scenes so that they can be looked up by ID.
-pub fn provide(entries: &'static [&'static Entry]) {
-    PROVIDED.with_borrow_mut(|all| {
-        all.retain(|known| !std::ptr::eq(*known, entries));
-        all.insert(0, entries);
-    });
+fn find_in(lists: &[Entries], id: &str) -> Option<&'static Entry> {
+    lists.iter().find_map(|entries| entries.iter().copied().find(|entry| entry.scene.id == id))
 }
 
-/// Registers scenes that lack some of their features. They are found only until [`provide`] has registered them.
-pub fn provide_fallbacks(entries: &'static [&'static Entry]) {
-    PROVIDED.with_borrow_mut(|all| all.push(entries));
-}
-
-fn find_in(entries: &[&'static Entry], id: &str) -> Option<&'static Entry> {
-    entries.iter().copied().find(|entry| entry.scene.id == id)
-}
-
-fn provided(id: &str) -> Option<&'static Entry> {
-    PROVIDED.with_borrow(|all| all.iter().find_map(|entries| find_in(entries, id)))
-}
-
-pub(super) fn entry(id: &str) -> Option<&'static Entry> {
-    if cfg!(feature = "split") {
-        provided(id)
-    } else {
-        find_in(CATALOGUE, id).or_else(|| find_in(UNLISTED, id))
+/// Looks up a scene's catalogue entry by ID.
+///
+/// # Errors
+/// Fails if the scene is not among those that have loaded. It is [`Missing::Unknown`] only once all of them have.
+pub fn entry(id: &str) -> Result<&'static Entry, Missing> {
+    if let Ok(all) = ALL_SCENES.get() {
+        return find_in(&all, id).ok_or(Missing::Unknown);
     }
+    // The puzzles' scenes come last, because they lack some of their features.
+    let loaded = [
+        GALLERY_SCENES.get().unwrap_or_default(),
+        PLAYGROUND_SCENES.get().unwrap_or_default(),
+        PUZZLE_SCENES.get().unwrap_or_default(),
+    ];
+    find_in(&loaded, id).ok_or(Missing::NotLoaded)
 }
 
 #[cfg(test)]
@@ -78,18 +80,7 @@ mod tests {
     fn every_protocol_runs_on_a_scene_that_loads_with_the_lab() {
         for heading in protocols::headings() {
             let scene = protocols::load(heading.id).expect("a protocol").run.spec.scene.id;
-            assert!(find_in(OF_GALLERY, scene).is_some(), "{} needs {scene} in OF_GALLERY", heading.id);
+            assert!(find_in(&[OF_GALLERY], scene).is_some(), "{} needs {scene} in OF_GALLERY", heading.id);
         }
-    }
-
-    #[test]
-    fn complete_entry_hides_its_fallback_whichever_loads_first() {
-        let is_complete = || provided(sandbox::SCENE.id).map(|entry| std::ptr::eq(entry, &sandbox::ENTRY));
-        provide_fallbacks(OF_PUZZLES);
-        assert_eq!(is_complete(), Some(false));
-        provide(OF_GALLERY);
-        assert_eq!(is_complete(), Some(true));
-        provide_fallbacks(OF_PUZZLES);
-        assert_eq!(is_complete(), Some(true));
     }
 }

@@ -7,9 +7,7 @@
 use std::cell::Cell;
 use std::pin::Pin;
 
-use lightcone_app::lab;
-use lightcone_course::scenes::{CATALOGUE, UNLISTED, loaded};
-use lightcone_diagram::instruments;
+use lightcone_app::split_points;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
@@ -182,34 +180,31 @@ pub(crate) async fn load_all(points: &[SplitPoint]) {
 
 split! { play:
     fn provide_shop() {
-        loaded::provide(loaded::OF_PLAYGROUND);
+        split_points::play();
     }
 }
 
 split! { step:
     fn provide_puzzles() {
-        loaded::provide_fallbacks(loaded::OF_PUZZLES);
+        split_points::step();
     }
 }
 
 split! { lab:
     fn provide_gallery() {
-        loaded::provide(loaded::OF_GALLERY);
-        lab::loaded::provide_effects();
+        split_points::lab();
     }
 }
 
 split! { panels:
     fn provide_instruments() {
-        lab::loaded::provide_rules();
-        instruments::loaded::provide();
+        split_points::panels();
     }
 }
 
 split! { extras:
     fn provide_protocol_tasks() {
-        lightcone_course::lesson::provide_protocol_tasks();
-        lab::loaded::provide_tasks();
+        split_points::extras();
     }
 }
 
@@ -217,9 +212,6 @@ split! { lessons:
     /// Registers every scene and instrument. The JavaScript API must call this explicitly, because its users load
     /// the code without going through `SplitPoint::load`.
     pub(crate) fn provide_everything() {
-        loaded::provide(CATALOGUE);
-        loaded::provide(UNLISTED);
-        lightcone_app::provide_step_kinds();
-        instruments::loaded::provide();
+        split_points::lessons();
     }
 }

@@ -11,11 +11,11 @@ use std::hint::black_box;
 use lightcone_analysis::outline::Outline;
 use lightcone_app::editor::Stamps;
 use lightcone_app::route::{ChapterRoute, Route, TeachRoute};
-use lightcone_app::{Model, export};
+use lightcone_app::{Model, export, split_points};
 use lightcone_course::lesson::Lesson;
 use lightcone_course::lesson::syllabus::Recap;
 use lightcone_course::scenes::{CATALOGUE, loaded};
-use lightcone_diagram::{Drawing, instruments};
+use lightcone_diagram::Drawing;
 use lightcone_formats::notation::Figure;
 use wasm_bindgen::JsValue;
 use web_sys::File;
@@ -88,11 +88,7 @@ pub(super) struct Lab {
 
 impl Lab {
     fn new() -> Self {
-        black_box((
-            root::start as fn(_, _) -> _,
-            loaded::OF_GALLERY,
-            lightcone_app::lab::loaded::provide_effects as fn(),
-        ));
+        black_box((root::start as fn(_, _) -> _, split_points::lab as fn()));
         Self {
             screen: lab::lab,
             headline: |page, sky, caption| {
@@ -110,7 +106,7 @@ split! { lab:
     }
 }
 
-/// The entry points of the Lab's optional panels. The instruments are [registered](instruments::loaded) instead.
+/// The entry points of the Lab's optional panels. The instruments are [registered](split_points::panels) instead.
 #[derive(Clone, Copy)]
 pub(super) struct Panels {
     /// Builds the inspector's details tab.
@@ -123,11 +119,7 @@ pub(super) struct Panels {
 
 impl Panels {
     fn new() -> Self {
-        black_box((
-            Lab::new(),
-            instruments::loaded::provide as fn(),
-            lightcone_app::lab::loaded::provide_rules as fn(),
-        ));
+        black_box((Lab::new(), split_points::panels as fn()));
         Self {
             inspector: lab::inspector::inspector,
             rule: lab::rule::content::content,

@@ -82,7 +82,7 @@ fn programs_without_their_recording_calls_are_the_texts_that_links_carry() {
     ] {
         let text = protocols::heading(id).and_then(|it| it.program).unwrap();
         assert!(Sha256::digest(text).starts_with(&u64::to_be_bytes(hash)), "{id}:\n{text}");
-        assert!(rules::of(id).and_then(|it| it.program.as_ref()).unwrap().contains("rule: "), "{id}");
+        assert!(rules::of(id).unwrap().program.as_ref().unwrap().contains("rule: "), "{id}");
     }
 }
 

@@ -62,7 +62,7 @@ impl Projection {
         let key = FilterKey {
             revision: model.revision(),
             shows_routine: model.page.is_open(Panel::Heartbeats),
-            named: known.unwrap_or_else(|| (loaded::effects()?.named_message)(model)),
+            named: known.unwrap_or_else(|| (loaded::EFFECTS.get().ok()?.named_message)(model)),
             question: predict::next(model),
         };
         let timeline = timeline(model)?;

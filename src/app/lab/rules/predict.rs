@@ -121,7 +121,7 @@ pub(crate) fn reopen(model: &mut Model) {
 /// Returns the questions of the whole run in order, or none while *Predict* is off.
 pub(crate) fn all(model: &Model) -> Arc<[Question]> {
     let Some(open) = model.protocol.as_ref().filter(|_| is_on(model)) else { return Arc::default() };
-    let Some(explainer) = loaded::explainer() else { return Arc::default() };
+    let Ok(explainer) = loaded::EXPLAINER.get() else { return Arc::default() };
     let scope = Scope {
         revision: model.revision(),
         shows_routine: model.page.is_open(Panel::Heartbeats),

@@ -1,11 +1,10 @@
 //! Parses a step whose `run` block sets a task on a protocol.
 //!
-//! The release page keeps this code out of the downloads of other lessons and of the puzzles. With the feature `split`,
-//! it can therefore be called only after a chunk has registered it.
+//! The release page keeps this code out of the downloads of other lessons and of the puzzles.
 
-use std::cell::Cell;
 use std::sync::Arc;
 
+use lightcone_engine::late;
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
 use super::practice::EXCLUDED;
@@ -21,13 +20,9 @@ use crate::lesson::{Problem, Said, ShownRun, Step, StepText, Task};
 type Parse =
     fn(&LessonParser<'_>, &[Piece<'_>], &mut InheritedState, &mut StepSource) -> Result<Step, Problem>;
 
-thread_local! {
-    static PROVIDED: Cell<Option<Parse>> = const { Cell::new(None) };
-}
-
-/// Registers the parser of tasks on protocols.
-pub fn provide_protocol_tasks() {
-    PROVIDED.set(Some(parse));
+late! {
+    const TASK_PARSER: Late<Parse> = parse;
+    pub fn provide_protocol_tasks;
 }
 
 /// Returns whether a lesson or a block has a line that only a task on a protocol can have.
@@ -50,9 +45,8 @@ impl LessonParser<'_> {
         inherited: &mut InheritedState,
         source: &mut StepSource,
     ) -> Result<Step, Problem> {
-        let parser: Option<Parse> = if cfg!(feature = "split") { PROVIDED.get() } else { Some(parse) };
         let why = "a task on a protocol cannot be shown here; open the lesson in the full page";
-        let parser = parser.ok_or_else(|| Problem::error(source.heading, why.to_owned()))?;
+        let parser = TASK_PARSER.get().map_err(|_| Problem::error(source.heading, why.to_owned()))?;
         let mut step = parser(self, section, inherited, source)?;
         step.text.heading = heading;
         Ok(step)

@@ -1,10 +1,9 @@
-//! The built-in rules files. Outside the release page, they are always there.
-//!
-//! That page keeps them out of the Lab's first download. With the feature `split`, they can therefore be found only
-//! after a chunk has registered them.
+//! The built-in rules files, which the release page keeps out of the Lab's first download.
 
-use std::cell::Cell;
 use std::sync::OnceLock;
+
+use lightcone_engine::base::late::Missing;
+use lightcone_engine::late;
 
 use super::Rules;
 use crate::protocols::programs;
@@ -30,15 +29,9 @@ const FILES: [(&str, &str); 12] = files![
 
 static PARSED: [OnceLock<Option<Rules>>; FILES.len()] = [const { OnceLock::new() }; FILES.len()];
 
-type Find = fn(&str) -> Option<&'static Rules>;
-
-thread_local! {
-    static PROVIDED: Cell<Option<Find>> = const { Cell::new(None) };
-}
-
-/// Registers the rules, so that they can be found.
-pub fn provide() {
-    PROVIDED.set(Some(find));
+late! {
+    const FIND_RULES: Late<fn(&str) -> Option<&'static Rules>> = find;
+    pub fn provide;
 }
 
 fn find(id: &str) -> Option<&'static Rules> {
@@ -47,9 +40,12 @@ fn find(id: &str) -> Option<&'static Rules> {
     PARSED[index].get_or_init(parse).as_ref()
 }
 
-/// Returns the rules of a built-in protocol, if they have loaded.
-pub fn of(id: &str) -> Option<&'static Rules> {
-    if cfg!(feature = "split") { PROVIDED.get()?(id) } else { find(id) }
+/// Returns the rules of a built-in protocol.
+///
+/// # Errors
+/// Fails if the rules have not loaded, or there is no such protocol.
+pub fn of(id: &str) -> Result<&'static Rules, Missing> {
+    FIND_RULES.get()?(id).ok_or(Missing::Unknown)
 }
 
 /// Returns the translatable texts of all built-in rules, each with its key. The page must not call this, or it
