@@ -49,8 +49,6 @@ struct DiagramReport {
     branches: Vec<BranchReport>,
     assumptions: Vec<AssumptionReport>,
     findings: Vec<FindingReport>,
-    /// Always `None`, since no question is left out. Scripts may still read the field.
-    omissions: Option<String>,
     warnings: Vec<String>,
 }
 
@@ -193,7 +191,6 @@ impl ReviewCommand {
             branches: branches.collect(),
             assumptions: assumptions.collect(),
             findings,
-            omissions: None,
             warnings: answers::problems(&plan),
         })
     }
