@@ -27,7 +27,7 @@ const PACKAGES: &[(&str, &[&str])] = &[
     ("judge", &["exercises", "interpreter"]),
     ("server", &[]),
     ("www", &[]),
-    ("pack", &[]),
+    ("pack", &["words"]),
     ("cli", &["app", "import", "judge", "pack", "server", "www"]),
     ("workers", &["import", "judge", "pack"]),
 ];
