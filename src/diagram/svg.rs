@@ -7,7 +7,8 @@
 
 use std::fmt::Write;
 
-use lightcone_words::controls::is_control;
+use lightcone_words::controls::printable;
+use lightcone_words::markup;
 
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Shape, Style};
 use crate::theme::{Theme, Tone};
@@ -32,10 +33,10 @@ pub fn part(drawing: &Drawing, theme: Theme, corner: Point, (width, height): (f6
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"{x} {y} {width} {height}\" width=\"{width}\" \
          height=\"{height}\" role=\"graphics-document document\" aria-label=\"{}\" font-family=\"{SANS}\" \
          font-size=\"11\">",
-        escape(&drawing.title)
+        one_line(&drawing.title)
     );
-    let _ = writeln!(out, "<title>{}</title>", escape(&drawing.title));
-    let _ = writeln!(out, "<desc>{}</desc>", escape(&drawing.description));
+    let _ = writeln!(out, "<title>{}</title>", one_line(&drawing.title));
+    let _ = writeln!(out, "<desc>{}</desc>", one_line(&drawing.description));
     if theme != Theme::Page {
         let panel = theme.colour(Tone::Panel);
         let _ = writeln!(out, "<rect width=\"{width}\" height=\"{height}\" fill=\"{panel}\"/>");
@@ -63,7 +64,7 @@ fn write_figure(out: &mut String, figure: &Figure, theme: Theme) {
     if figure.name.is_empty() {
         out.push('>');
     } else {
-        let _ = write!(out, " role=\"graphics-symbol img\"><title>{}</title>", escape(&figure.name));
+        let _ = write!(out, " role=\"graphics-symbol img\"><title>{}</title>", one_line(&figure.name));
     }
     for (shape, style) in &figure.shapes {
         write_shape(out, shape, style, theme);
@@ -168,7 +169,7 @@ fn write_text(
             " stroke=\"{panel}\" stroke-width=\"6\" stroke-linejoin=\"round\" paint-order=\"stroke\""
         );
     }
-    let _ = write!(out, ">{}</text>", escape(text));
+    let _ = write!(out, ">{}</text>", one_line(text));
 }
 
 fn path(points: &[Point]) -> String {
@@ -187,22 +188,9 @@ fn number(value: f64) -> String {
     if text == "-0" { "0".to_owned() } else { text.to_owned() }
 }
 
-/// Escapes `text` for XML. Characters that XML cannot represent, such as control characters from an imported
-/// log, are replaced.
-fn escape(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            '\t' | '\n' => out.push(' '),
-            c if is_control(c) || matches!(c, '\u{fffe}' | '\u{ffff}') => out.push('\u{fffd}'),
-            c => out.push(c),
-        }
-    }
-    out
+/// Escapes `text` as one line, without the characters that could reorder the text around it.
+fn one_line(text: &str) -> String {
+    markup::escape(&printable(text))
 }
 
 #[cfg(test)]
@@ -216,6 +204,6 @@ mod tests {
 
     #[test]
     fn markup_and_control_characters_are_escaped() {
-        assert_eq!(escape("<a b=\"&\">\u{0}\n"), "&lt;a b=&quot;&amp;&quot;&gt;\u{fffd} ");
+        assert_eq!(one_line("<a b=\"&\">\u{0}\n"), "&lt;a b=&quot;&amp;&quot;&gt;\u{fffd} ");
     }
 }

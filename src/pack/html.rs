@@ -4,6 +4,7 @@
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
+use lightcone_words::markup::escape;
 use sha2::{Digest as _, Sha256};
 
 /// Returns the Content Security Policy hash source that allows `text` as an inline script or style.
@@ -21,13 +22,6 @@ pub fn put_into_head(html: &str, elements: &str) -> Option<String> {
         .unwrap_or(head);
     let (before, after) = html.split_at(place);
     Some(format!("{before}\n{elements}{after}"))
-}
-
-/// Escapes `text` for use between HTML or XML tags. Characters that XML forbids become U+FFFD.
-pub fn escape(text: &str) -> String {
-    let is_forbidden =
-        |it: char| it.is_control() && !"\t\n\r".contains(it) || matches!(it, '\u{fffe}' | '\u{ffff}');
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace(is_forbidden, "\u{fffd}")
 }
 
 /// Replaces the text of every `<title>` element before the body of an HTML or XML document.

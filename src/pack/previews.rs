@@ -6,8 +6,9 @@
 
 use std::str::FromStr;
 
+use lightcone_words::markup::escape;
+
 use crate::files::{Files, short_hash};
-use crate::html::escape;
 use crate::{INDEX, LESSONS, PackResult};
 
 /// The folder of static lesson pages. It contains `ID/index.html` and `ID/picture.png` for each lesson, the
@@ -155,11 +156,11 @@ fn with_list_link(page: &str, address: Option<&str>) -> String {
 /// Builds a page's link preview (Open Graph) tags from the title and description in `head`. `address` is the
 /// page's URL, already escaped. `picture` is the path of the preview image, relative to that URL.
 fn tags(head: &str, address: Option<&str>, picture: Option<&str>, is_front: bool) -> String {
-    let title = between(head, "<title>", "</title>").unwrap_or_default().replace('"', "&quot;");
+    let title = between(head, "<title>", "</title>").unwrap_or_default();
     let image = picture.map(|picture| format!("{}{picture}", address.unwrap_or_default()));
     let properties = [
         ("type", Some("website")),
-        ("title", Some(&title)),
+        ("title", Some(title)),
         ("description", meta(head, "description")),
         // Previews link to `og:url`, which on the front page would drop the step or assignment from a shared
         // link.

@@ -73,18 +73,9 @@ impl Catalogue {
     }
 }
 
-/// Computes the 32-bit FNV-1a hash of `name`.
-pub(crate) const fn hash(name: &str) -> u32 {
-    let (mut hash, mut rest) = (0x811c_9dc5_u32, name.as_bytes());
-    while let [byte, more @ ..] = rest {
-        (hash, rest) = ((hash ^ *byte as u32).wrapping_mul(0x0100_0193), more);
-    }
-    hash
-}
-
 /// Finds the slot that holds the key `name`, or the empty slot where it would go, by linear probing.
 const fn slot(table: &[Option<Entry>], name: &str) -> usize {
-    let mut at = hash(name) as usize % table.len();
+    let mut at = crate::fnv::hash32(name.as_bytes()) as usize % table.len();
     while let Some((there, _)) = table[at]
         && !is_equal(there.as_bytes(), name.as_bytes())
     {

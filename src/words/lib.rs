@@ -12,7 +12,9 @@
 
 mod catalogue;
 pub mod controls;
+pub mod fnv;
 mod loaded;
+pub mod markup;
 mod translation;
 
 use std::fmt::{Display, Write};

@@ -135,5 +135,5 @@ pub fn translate_tagged(english: &'static str, tag: u16) -> &'static str {
 /// in WebAssembly, whereas the key would take about twenty.
 #[doc(hidden)]
 pub const fn tag(name: &str) -> u16 {
-    (crate::catalogue::hash(name) >> 19) as u16
+    (crate::fnv::hash32(name.as_bytes()) >> 19) as u16
 }

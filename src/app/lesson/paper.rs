@@ -13,6 +13,7 @@ use lightcone_course::lesson::{AnswerMatrix, CLAIM, Choice, FOLD, Figure, Lesson
 use lightcone_course::scenes::Evidence;
 use lightcone_course::scenes::board::Board;
 use lightcone_diagram::{Drawing, Theme, svg};
+use lightcone_words::markup::escape;
 use lightcone_words::say;
 
 pub use self::listing::PrintedLine;
@@ -271,7 +272,7 @@ fn as_on_screen(
     }
     printed.choices = choices(step, print, &|nth, said| reply(&model, shown, nth, said));
     printed.choices.extend(offers.iter().map(|offer| PrintedChoice {
-        text: format!("<code>{}</code>", puzzle::escaped(&offer.code)),
+        text: format!("<code>{}</code>", escape(&offer.code)),
         is_marked: print == Print::Key && offer.is_right,
         reply: String::new(),
     }));

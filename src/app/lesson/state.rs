@@ -20,6 +20,7 @@ use lightcone_course::lesson::{Lesson, Reached, ShownRun, Step, Until};
 use lightcone_course::scenes::{Evidence, RunSpec, Scene};
 use lightcone_engine::base::{EventId, TrueTime};
 use lightcone_engine::sim::{Act, Action, Position};
+use lightcone_words::markup::escape;
 
 use self::display::{BeatState, Camera, Drag, Replay, Watch};
 pub(crate) use self::interrupted::Interrupted;
@@ -365,7 +366,7 @@ impl LessonState {
     pub(crate) fn prefix_miss(&mut self, text: &str) {
         let reply = &mut self.guide.told.reply;
         if self.guide.phase == Phase::Asked && !reply.is_empty() {
-            *reply = format!("{} {reply}", text.replace('&', "&amp;").replace('<', "&lt;"));
+            *reply = format!("{} {reply}", escape(text));
         }
     }
 

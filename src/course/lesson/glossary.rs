@@ -2,6 +2,8 @@
 
 use std::ops::Range;
 
+use lightcone_words::markup::escape;
+
 /// A list of technical terms with their definitions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Glossary {
@@ -109,7 +111,7 @@ impl Glossary {
 impl Entry {
     /// Wraps `html` in a focusable element of class `term` that carries the definition.
     fn wrap(&self, html: &str) -> String {
-        let meaning = self.meaning.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;");
+        let meaning = escape(&self.meaning);
         format!("<span class=\"term\" tabindex=\"0\" data-meaning=\"{meaning}\">{html}</span>")
     }
 }
@@ -162,7 +164,7 @@ mod tests {
 
     #[test]
     fn definitions_are_html_escaped() {
-        let marked = "A <span class=\"term\" tabindex=\"0\" data-meaning=\"Tells &quot;time&quot; &lt;b>.\">clock</span>.";
+        let marked = "A <span class=\"term\" tabindex=\"0\" data-meaning=\"Tells &quot;time&quot; &lt;b&gt;.\">clock</span>.";
         assert_eq!(Glossary::parse(TEXT).mark("A clock."), marked);
     }
 }

@@ -7,6 +7,7 @@ use std::cmp::Ordering;
 
 use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, Trace};
+use lightcone_words::markup::escape;
 
 use crate::scenes::history::local_history;
 use crate::scenes::{Evidence, RunSpec, Verdict, figures, sandbox};
@@ -278,7 +279,7 @@ impl Said {
             Part::Html(html) => html.clone(),
             Part::Number(measure) => {
                 let read = measure.read(run).map_or_else(|| "–".to_owned(), |value| value.to_string());
-                read.replace('&', "&amp;").replace('<', "&lt;")
+                escape(&read)
             }
         };
         self.0.iter().map(part).collect()

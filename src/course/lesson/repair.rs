@@ -1,5 +1,7 @@
 //! Parses a `repair` block: the code that an answered step shows, with its faulty lines and their repair.
 
+use lightcone_words::markup::escape;
+
 use super::syntax::block::BlockError;
 
 /// Renders a `repair` block as HTML. A line that starts with `-` becomes a `<del>` element, and one that
@@ -16,7 +18,7 @@ pub(super) fn read(block: &str) -> Result<String, BlockError> {
             Some('+') => "ins",
             _ => "span",
         };
-        let code = line.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+        let code = escape(line);
         html.extend(["<", tag, ">", &code, "\n</", tag, ">"]);
     }
     Ok(html + "</code></pre>")

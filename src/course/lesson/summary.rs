@@ -1,6 +1,7 @@
 //! Parses a `summary` block, which defines a lesson's summary card and the step whose picture the lesson ends
 //! on.
 
+use lightcone_words::markup::escape;
 use lightcone_words::{say, translated};
 
 use super::sanitize::{inline, marked};
@@ -51,7 +52,7 @@ impl Summary {
         if details.is_empty() {
             return visible;
         }
-        let label = translated!("summary.fold").replace('&', "&amp;").replace('<', "&lt;");
+        let label = escape(translated!("summary.fold"));
         format!(
             "{visible}{FOLD} class=\"fold\"><summary>{label}</summary><dl class=\"summary\">{details}</dl></details>"
         )

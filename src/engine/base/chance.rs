@@ -11,6 +11,7 @@
 
 use std::cell::Cell;
 
+use lightcone_words::fnv;
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
 use serde::{Deserialize, Serialize};
@@ -60,7 +61,7 @@ pub struct Chance {
 impl Chance {
     /// Creates the stream factory of `owner` (such as a fault's ID) for the run with the given seed.
     pub fn new(seed: Seed, owner: &str) -> Self {
-        Self { key: scramble(seed.0 ^ digest(owner)) }
+        Self { key: scramble(seed.0 ^ fnv::hash64(owner.as_bytes())) }
     }
 
     /// Returns a deterministic stream of random numbers. `effect` names what they decide, such as `"loss"`,
@@ -70,7 +71,7 @@ impl Chance {
     #[inline]
     pub fn draw(&self, effect: &str, cause: Cause) -> Draw {
         ASKED.set(ASKED.get().wrapping_add(1));
-        let effect = digest(effect);
+        let effect = fnv::hash64(effect.as_bytes());
         let pair = u64::from(cause.from.0) << 48
             | u64::from(cause.to.0) << 32
             | u64::from(cause.copy) << 16
@@ -146,19 +147,6 @@ const fn scramble(mut z: u64) -> u64 {
     z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
     z ^ (z >> 31)
-}
-
-/// Hashes `name` with FNV-1a, which is simple and stable across versions.
-#[inline]
-const fn digest(name: &str) -> u64 {
-    let bytes = name.as_bytes();
-    let mut hash = 0xcbf2_9ce4_8422_2325_u64;
-    let mut i = 0;
-    while i < bytes.len() {
-        hash = (hash ^ bytes[i] as u64).wrapping_mul(0x0100_0000_01b3);
-        i += 1;
-    }
-    hash
 }
 
 #[cfg(test)]

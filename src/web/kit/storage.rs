@@ -17,6 +17,7 @@ use lightcone_app::storage_keys::{
     CRASH_NOTE, Family, Key, LINK_SESSION, NAMESPACE, SESSION, Scope, TAB_ID, UNREADABLE_SESSION,
 };
 use lightcone_engine::base::Sort;
+use lightcone_words::fnv;
 use wasm_bindgen::JsCast;
 use web_sys::Storage;
 
@@ -306,12 +307,7 @@ pub(crate) fn forget_of_link(link: &str) {
 
 /// Returns a fixed-length storage key for `link`.
 fn link_name(link: &str) -> String {
-    format!("{OF_LINK}{:016x}", checksum(link))
-}
-
-fn checksum(text: &str) -> u64 {
-    text.bytes()
-        .fold(0xcbf2_9ce4_8422_2325_u64, |sum, byte| (sum ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
+    format!("{OF_LINK}{:016x}", fnv::hash64(link.as_bytes()))
 }
 
 /// Returns the storage area of `key`, and the full name under which the browser stores it.

@@ -1,6 +1,7 @@
 //! The *Share* dialog used by every screen: links and an iframe snippet, each with a copy button.
 
 use lightcone_course::lesson::syllabus::Course;
+use lightcone_words::markup::escape;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
@@ -77,8 +78,7 @@ pub(crate) fn live_sheet(id: &str, sharing: Memo<Sharing>, above: Option<El>, ow
 /// Returns the HTML of the iframe. It is never wider than its column, and is taller on a phone, where the text
 /// is below the picture.
 fn frame_html(Sharing { title, framed, .. }: &Sharing) -> String {
-    let [src, name] = [&format!("{}?embed{framed}", address::base()), title]
-        .map(|text| text.replace('&', "&amp;").replace('"', "&quot;"));
+    let [src, name] = [&format!("{}?embed{framed}", address::base()), title].map(|text| escape(text));
     format!(include_str!("share/frame.txt"), src = src, title = name).trim_end().to_owned()
 }
 

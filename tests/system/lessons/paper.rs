@@ -15,7 +15,8 @@ pub fn answers_are_in_the_answer_key_and_not_on_the_worksheet(at: At<'_>) {
     assert!(!sheet.text.contains("<dl"));
     assert_eq!(sheet.choices.len(), step.text.choices.len() + at.offers().len());
     for (line, offer) in sheet.choices.iter().zip(at.offers()) {
-        let code = line.text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
+        let code =
+            line.text.replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&amp;", "&");
         assert_eq!((code, line.text.matches('<').count()), (format!("<code>{}</code>", offer.code), 2));
     }
 

@@ -5,8 +5,8 @@
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
-pub use lightcone_pack::html::{escape, inline_scripts, put_into_head, style_sheets};
 use lightcone_pack::html::{hash_source, sheets, tags};
+pub use lightcone_pack::html::{inline_scripts, put_into_head, style_sheets};
 use sha2::{Digest as _, Sha384};
 
 /// The fixed part of the page's Content Security Policy. Everything unlisted is forbidden, in particular

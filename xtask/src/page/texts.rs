@@ -4,10 +4,10 @@
 use std::fs;
 
 use lightcone_pack::placeholders;
+use lightcone_words::markup::escape;
 
 use super::catalogue::{CATALOGUE, catalogue};
 use super::files::Files;
-use super::html;
 use super::reference::{REFERENCE, reference};
 use crate::{TaskResult, shell};
 
@@ -62,7 +62,7 @@ fn put_editions(files: &mut Files) -> TaskResult {
 pub fn with_opening(html: &str) -> TaskResult<String> {
     let mut html = html.to_owned();
     for (name, text) in catalogue()?.lines().filter_map(|line| line.split_once(": ")) {
-        html = html.replace(&format!("{{{name}}}"), &html::escape(text));
+        html = html.replace(&format!("{{{name}}}"), &escape(text));
     }
     for picture in ["opening.svg", "opening-tall.svg"] {
         html = html.replace(&format!("{{{picture}}}"), &source(picture)?);

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::sync::{Arc, Condvar, Mutex};
 
 use lightcone_server::{Content, Site};
+use lightcone_words::markup::escape;
 
 use crate::page::files::Files;
 use crate::page::{BuildMode, early};
@@ -65,14 +66,13 @@ impl Served {
 
 impl State {
     fn placeholder(&self) -> Option<String> {
-        let escaped = |text: &str| text.replace('&', "&amp;").replace('<', "&lt;");
         let (title, body) = match self {
             Self::Building(form, watch) => (
                 "Building Lightcone",
                 format!(
                     "<p>{}…</p><progress aria-label=\"Building\"></progress><p>This is minute {}. {}</p>\
                      <p>Lightcone opens here by itself. The terminal shows the compiler's progress and any error.</p>",
-                    escaped(&say::latest_step()),
+                    escape(&say::latest_step()),
                     watch.seconds() / 60 + 1,
                     form.duration_notice(),
                 ),
@@ -81,7 +81,7 @@ impl State {
                 "The build failed",
                 format!(
                     "<p>{}</p><p>The terminal has the details. Fix the error, and run <code>cargo xtask serve</code> again.</p>",
-                    escaped(why)
+                    escape(why)
                 ),
             ),
             Self::Early(_) | Self::Ready(_) => return None,
@@ -164,7 +164,7 @@ mod tests {
         site.set(State::Failed("no <cargo>".to_owned()));
         let failed = get("/", 503);
         assert!(
-            failed.contains("no &lt;cargo>") && is_current(&failed) && !is_current(&building),
+            failed.contains("no &lt;cargo&gt;") && is_current(&failed) && !is_current(&building),
             "{failed}"
         );
 

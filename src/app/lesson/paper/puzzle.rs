@@ -6,6 +6,7 @@ use std::sync::Arc;
 use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::{PuzzleSpec, StepRound};
 use lightcone_diagram::{Theme, svg};
+use lightcone_words::markup::escape;
 use lightcone_words::say;
 
 use super::{Print, PrintedStep, Task, WIDTH, height};
@@ -41,7 +42,7 @@ pub(super) fn complete(mut printed: PrintedStep, spec: &Arc<PuzzleSpec>, print: 
         printed.told = feedback(spec);
     }
     printed.told.answer += &match moves {
-        Some(_) => list(say!("paper.puzzle.shortest"), shown.columns.iter().map(|said| escaped(said))),
+        Some(_) => list(say!("paper.puzzle.shortest"), shown.columns.iter().map(|said| escape(said))),
         None => paragraph(say!("paper.puzzle.unsolved")),
     };
     with_fixes(printed, spec)
@@ -62,7 +63,7 @@ pub(super) fn complete_for_notes(
 /// Fills in the printed step for a puzzle round that asks for a fix.
 fn fix(mut printed: PrintedStep, spec: &PuzzleSpec, print: Print) -> PrintedStep {
     let is_written = spec.round == Some(StepRound::Write);
-    let code = |text: &str| format!("<pre>{}</pre>", escaped(text));
+    let code = |text: &str| format!("<pre>{}</pre>", escape(text));
     let slots = spec.slots.slots.iter().map(|(before, options)| format!("{before}[{}]", options.join(" / ")));
     if !is_written {
         printed.text += &paragraph(&String::from_iter(slots.chain([spec.slots.end.clone()])));
@@ -87,7 +88,7 @@ fn fix(mut printed: PrintedStep, spec: &PuzzleSpec, print: Print) -> PrintedStep
 /// Adds the correct fixes to the answer key of a puzzle's last step.
 fn with_fixes(mut printed: PrintedStep, spec: &PuzzleSpec) -> PrintedStep {
     for fix in spec.fixes.iter().filter(|fix| fix.is_sound && !spec.has_next_round) {
-        let label = escaped(say!("paper.puzzle.cure"));
+        let label = escape(say!("paper.puzzle.cure"));
         printed.told.answer += &format!("<p><strong>{label}</strong> {} {}</p>", fix.sentence, fix.why);
     }
     printed
@@ -122,14 +123,10 @@ fn list(label: &str, items: impl Iterator<Item = String>) -> String {
     if items.is_empty() {
         items
     } else {
-        format!("<p><strong>{}</strong></p><ol>{items}</ol>", escaped(label))
+        format!("<p><strong>{}</strong></p><ol>{items}</ol>", escape(label))
     }
 }
 
 fn paragraph(text: &str) -> String {
-    format!("<p>{}</p>", escaped(text))
-}
-
-pub(super) fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
+    format!("<p>{}</p>", escape(text))
 }

@@ -4,6 +4,7 @@
 use lightcone_course::lesson::Lesson;
 use lightcone_course::lesson::practice::ProblemSpec;
 use lightcone_diagram::{Theme, svg};
+use lightcone_words::markup::escape;
 
 use super::{Print, PrintedStep, WIDTH, without_gestures};
 use crate::hand_in::problems::{self, Learner};
@@ -32,7 +33,7 @@ pub(super) fn posed(
 ) -> Option<PrintedStep> {
     let step = lesson.steps.get(index)?;
     let spec = step.task.problem()?;
-    let paragraph = |text: &str| format!("<p>{}</p>", text.replace('&', "&amp;").replace('<', "&lt;"));
+    let paragraph = |text: &str| format!("<p>{}</p>", escape(text));
     // A generated problem cannot reveal an earlier answer.
     let starts_page = print == Print::Worksheet && index > 0 && !spec.is_personal();
     let (heading, text) = (step.text.heading.clone(), without_gestures(&step.text.body));

@@ -1,6 +1,7 @@
 //! The captions of round 3, in which the player's fix is verified.
 
 use lightcone_course::puzzle::{Attack, FixVerdict};
+use lightcone_words::markup::escape;
 use lightcone_words::say;
 
 use super::{Defence, Part};
@@ -44,8 +45,7 @@ impl Game {
         let node = board.columns().last().and_then(|column| column.node).map_or("", |node| self.name(node));
         let unknown =
             self.authored().filter(|_| matches!(part, Part::Attack { .. }) && defence.guilty.is_some());
-        let node = node.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;");
-        let html = unknown.map(|fix| fix.unknown.replace("{node}", &node) + " ").unwrap_or_default();
+        let html = unknown.map(|fix| fix.unknown.replace("{node}", &escape(node)) + " ").unwrap_or_default();
         let lead = if is_surprise || board.failed_assertion().is_none() { lead } else { say!("duel.broken") };
         let lead = [lead, &attack.setting].join(" ");
         let Some(harm) = board.failed_assertion() else { return Caption { html, ..plain(lead.trim(), "") } };
