@@ -307,7 +307,11 @@ pub(crate) fn forget_of_link(link: &str) {
 
 /// Returns a fixed-length storage key for `link`.
 fn link_name(link: &str) -> String {
-    format!("{OF_LINK}{:016x}", fnv::hash64(link.as_bytes()))
+    format!("{OF_LINK}{:016x}", checksum(link))
+}
+
+fn checksum(text: &str) -> u64 {
+    fnv::hash64(text.as_bytes())
 }
 
 /// Returns the storage area of `key`, and the full name under which the browser stores it.
