@@ -86,6 +86,7 @@ mod session;
 pub mod shell;
 pub mod site;
 pub mod sketch;
+pub mod split_points;
 pub mod storage_keys;
 pub mod subject;
 pub mod task_link;

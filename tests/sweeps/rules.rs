@@ -32,7 +32,7 @@ macro_rules! each_protocol {
         fn every_protocol_has_rules_and_a_test_of_them() {
             let ids = Vec::from_iter(protocols::headings().iter().map(|it| it.id));
             assert_eq!(ids, [$(stringify!($name).replace('_', "-")),*]);
-            assert!(ids.iter().all(|id| rules::of(id).is_some()));
+            assert!(ids.iter().all(|id| rules::of(id).is_ok()));
         }
     };
 }

@@ -37,6 +37,7 @@ mod lab;
 mod ladder;
 mod languages;
 mod large_world;
+mod late_code;
 mod layers;
 mod lesson_programs;
 mod lessons;

@@ -15,6 +15,8 @@
 use std::sync::Arc;
 
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
+use data_encoding::Encoding;
+use data_encoding_macro::new_encoding;
 use lightcone_course::protocols::task::{FaultKind, Objective};
 use lightcone_course::protocols::{self, Protocol};
 use lightcone_engine::sim::{Action, Codec, Tape};
@@ -25,6 +27,10 @@ use super::{PREFIX, TaskSpec};
 const FORMAT: char = '1';
 /// Crockford's digits, which omit the letters that are easily misread.
 const DIGITS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
+const BASE_32: Encoding = new_encoding! {
+    symbols: "0123456789abcdefghjkmnpqrstvwxyz",
+    bit_order: LeastSignificantFirst,
+};
 const CHECKSUM_LENGTH: usize = 6;
 /// The maximum length of an ID, safely below the limits of a hand-in (250) and of a SCORM objective (255).
 const MAX_LENGTH: usize = 200;
@@ -35,6 +41,7 @@ fn crc(text: &str) -> u32 {
     Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC).checksum(text.as_bytes())
 }
 
+/// Computes the checksum without [`BASE_32`], because every screen downloads this function.
 pub(super) fn checksum(text: &str) -> String {
     let crc = crc(text);
     (0..CHECKSUM_LENGTH).map(|place| char::from(DIGITS[(crc >> (5 * place)) as usize & 31])).collect()
@@ -78,7 +85,7 @@ pub(super) fn write(task: &TaskSpec) -> Option<String> {
     bytes.extend(tag(task.property.id));
     bytes.extend(task.settings.iter().flat_map(|setting| tag(setting)));
     bytes.extend(task.given_bytes());
-    let mut id = format!("{PREFIX}{}-{FORMAT}{}", task.protocol.heading.id, to_digits(&bytes));
+    let mut id = format!("{PREFIX}{}-{FORMAT}{}", task.protocol.heading.id, BASE_32.encode(&bytes));
     id += &checksum(&id);
     (id.len() <= MAX_LENGTH).then_some(id)
 }
@@ -122,19 +129,34 @@ fn decode(protocol: Arc<Protocol>, bytes: &[u8]) -> Option<TaskSpec> {
     })
 }
 
-fn to_digits(bytes: &[u8]) -> String {
-    let bit = |place: usize| bytes.get(place / 8).map_or(0, |byte| usize::from((byte >> (place % 8)) & 1));
-    let digit = |nth: usize| (0..5).map(|place| bit(5 * nth + place) << place).sum::<usize>();
-    (0..(bytes.len() * 8).div_ceil(5)).map(|nth| char::from(DIGITS[digit(nth)])).collect()
+/// Decodes `text`, ignoring the bits after its last whole byte.
+fn from_digits(text: &str) -> Option<Vec<u8>> {
+    let mut digits = text.as_bytes().to_vec();
+    digits.resize(text.len().next_multiple_of(8), DIGITS[0]);
+    let mut bytes = BASE_32.decode(&digits).ok()?;
+    bytes.truncate(text.len() * 5 / 8);
+    Some(bytes)
 }
 
-fn from_digits(text: &str) -> Option<Vec<u8>> {
-    let value = |digit: u8| DIGITS.iter().position(|it| *it == digit).map(|it| it as u8);
-    let values = text.bytes().map(value).collect::<Option<Vec<u8>>>()?;
-    let bit = |place: usize| (values[place / 5] >> (place % 5)) & 1;
-    Some(
-        (0..values.len() * 5 / 8)
-            .map(|nth| (0..8).map(|place| bit(8 * nth + place) << place).sum())
-            .collect(),
-    )
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn digits_hold_the_lowest_bits_first_in_both_code_and_checksum() {
+        assert_eq!(BASE_32.encode(&[0x41, 0xff]), "1tz1");
+        assert_eq!(BASE_32.specification().symbols.as_bytes(), DIGITS);
+        assert_eq!(checksum("task"), BASE_32.encode(&crc("task").to_le_bytes())[..CHECKSUM_LENGTH]);
+    }
+
+    #[test]
+    fn surplus_bits_are_ignored_but_other_characters_are_refused() {
+        for text in ["1tz1", "1tzz"] {
+            assert_eq!(from_digits(text), Some(vec![0x41, 0xff]), "{text}");
+        }
+        assert_eq!(from_digits("1tz"), Some(vec![0x41]));
+        for text in ["1TZ1", "1tu", "1t=", "é"] {
+            assert_eq!(from_digits(text), None, "{text}");
+        }
+    }
 }
