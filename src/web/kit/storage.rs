@@ -17,6 +17,7 @@ use lightcone_app::storage_keys::{
     CRASH_NOTE, Family, Key, LINK_SESSION, NAMESPACE, SESSION, Scope, TAB_ID, UNREADABLE_SESSION,
 };
 use lightcone_engine::base::Sort;
+use lightcone_words::fnv;
 use wasm_bindgen::JsCast;
 use web_sys::Storage;
 
@@ -310,8 +311,7 @@ fn link_name(link: &str) -> String {
 }
 
 fn checksum(text: &str) -> u64 {
-    text.bytes()
-        .fold(0xcbf2_9ce4_8422_2325_u64, |sum, byte| (sum ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
+    fnv::hash64(text.as_bytes())
 }
 
 /// Returns the storage area of `key`, and the full name under which the browser stores it.
