@@ -7,6 +7,7 @@
 //! Links are untrusted input: parsing yields either a valid run or an error with a reason. Must not depend on
 //! where links are shown.
 
+pub(crate) mod compiled;
 mod dial_value;
 pub(crate) mod former_defaults;
 mod punctuation;

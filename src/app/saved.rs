@@ -74,6 +74,15 @@ struct Saved {
     left: Vec<(String, String)>,
 }
 
+impl Saved {
+    /// Moves the session of a protocol that was a sandbox program to its compiled scene.
+    fn convert_protocol(&mut self) {
+        if self.left.iter().any(|(key, _)| key == OPEN_PROTOCOL) {
+            crate::link::compiled::convert_branches(self.branches.iter_mut().map(|it| &mut it.0).collect());
+        }
+    }
+}
+
 /// The point at which a branch forked, as (parent index, turn, number of earlier actions).
 type ForkPoint = (u32, u64, u32);
 
@@ -168,7 +177,8 @@ pub fn restore_first_release(text: &str) -> Result<Model, BadSession> {
 
 /// Returns the sandbox program that a saved session runs, without running it.
 pub fn saved_program(text: &str) -> Option<String> {
-    let (saved, _) = unpack_with_view::<Saved, i64>(&decode(text).ok()?).ok()?;
+    let (mut saved, _) = unpack_with_view::<Saved, i64>(&decode(text).ok()?).ok()?;
+    saved.convert_protocol();
     let (fields, _) = saved.branches.into_iter().next()?;
     fields.check().ok()?.spec.program().map(str::to_owned)
 }
@@ -181,7 +191,8 @@ fn decode(text: &str) -> Result<Vec<u8>, BadSession> {
 
 fn restore_with(text: &str, apply_defaults: fn(&mut RunSpec, &mut View)) -> Result<Model, BadSession> {
     let bad = |why: &str| BadSession(why.to_owned());
-    let (saved, further) = unpack_with_view::<Saved, i64>(&decode(text)?).map_err(BadSession::from)?;
+    let (mut saved, further) = unpack_with_view::<Saved, i64>(&decode(text)?).map_err(BadSession::from)?;
+    saved.convert_protocol();
     let mut branches = Vec::new();
     let mut links = Vec::new();
     let first = saved.branches.first().map(|(fields, _)| fields.scene.clone()).unwrap_or_default();

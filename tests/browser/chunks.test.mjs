@@ -27,9 +27,7 @@ const LIMITS = Object.fromEntries(
     .map(([, address, name, limit]) => [address ?? name, Number(limit.replaceAll("_", ""))]),
 );
 
-/** Each protocol's address, and whether it needs the interpreter. */
-const PROTOCOLS = source("src/course/protocols/protocols.txt").split("\n[").slice(1)
-  .map((entry) => [`#home/${entry.split("]")[0]}`, entry.includes("\nprogram:")]);
+const PROTOCOLS = readdirSync(new URL("../../src/course/protocols/catalogue", import.meta.url)).map((id) => `#home/${id}`);
 
 const chunksOf = (point) => FILES.filter((name) => name.startsWith("chunk-") && name.split("-").includes(point));
 const card = (page) => page.locator(".loading-card");
@@ -62,8 +60,7 @@ pageTest("a screen requests all its modules before the main module arrives, and 
     ["#step", [...chunksOf("step"), ...judge, "puzzles-messages.md"], ".game-caption"],
     ["#thruster", [...chunksOf("lessons"), "thruster.md"], ".answer"],
     ["#teach", chunksOf("extras"), ".teach-guides a"],
-    // Last, since restoring its session needs the interpreter too.
-    ["#home/paxos", [...chunksOf("lab"), ...judge], RUN],
+    ["#home/paxos", chunksOf("lab"), RUN],
   ]) {
     assert.ok(wanted.length > 0, hash);
     await page.goto(url);
@@ -94,7 +91,7 @@ for (const [hash, shown, limit = LIMITS[hash]] of [
   ["#thruster", ".answer"],
   ["#home/debris", ".is-debris", LIMITS.LAB],
   ["#lab", ".is-debris", LIMITS.LAB],
-  ...PROTOCOLS.map(([hash, isInterpreted]) => [hash, RUN, isInterpreted ? LIMITS.LAB_WITH_INTERPRETER : LIMITS.LAB]),
+  ...PROTOCOLS.map((hash) => [hash, RUN, LIMITS.LAB]),
 ]) {
   pageTest(`the files that the browser requests for ${hash} are within its download size limit`, { ...VISITOR, before: saveData }, async ({ context, another, note }) => {
     const files = new Set();

@@ -115,7 +115,7 @@ pageTest("an embedded scenario keeps the address that its host chose", { ...COMM
   assert.equal(page.url(), url);
 });
 
-pageTest("a script opens the addresses that need no interpreter", COMMIT, async ({ page }) => {
+pageTest("a script opens the addresses of protocols and drawings", COMMIT, async ({ page }) => {
   await switchOf(page, "The network is reliable").click();
   const { hash, link } = await share(page);
   const seen = await page.evaluate(async (link) => {
@@ -131,7 +131,6 @@ pageTest("a script opens the addresses that need no interpreter", COMMIT, async 
     return [link, "#home/drawing", "#home/two-phase-commit/scenario=coordinator-crashes", "#home/paxos", "#home/rafts"].map(open);
   }, link);
   assert.equal(seen[0], hash);
-  for (const opened of seen.slice(1, 3)) assert.match(opened, /^[0-9a-f]{64}$/);
-  assert.match(seen[3], /needs the interpreter/);
+  for (const opened of seen.slice(1, 4)) assert.match(opened, /^[0-9a-f]{64}$/);
   assert.match(seen[4], /no protocol "rafts"/);
 });

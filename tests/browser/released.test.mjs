@@ -489,7 +489,7 @@ pageTest("a stored run of a protocol resumes, and shared runs of protocols and d
     await eventually.equal(async () => (await share(page)).hash, hash);
   };
   await expectRun(...lines("684979f7/visited-protocols.txt")[0].split(" "));
-  // Native tests open every link. The page must load the interpreter for Paxos, and decode the plan of a drawing.
+  // Native tests open every link. The page must find a program for Paxos, and decode the plan of a drawing.
   for (const id of ["paxos", "drawing"]) {
     const [, hash, link] = RUNS.find(([protocol]) => protocol === id);
     await page.evaluate((link) => (location.hash = link), link);

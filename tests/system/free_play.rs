@@ -306,13 +306,12 @@ fn manual_play_starts_from_the_current_state_of_an_unfinished_simulation() {
 
 #[test]
 fn address_of_a_protocols_program_opens_under_the_protocols_name() {
-    let interpreted = lightcone_course::protocols::headings().iter().filter(|it| it.program.is_some());
-    assert_eq!(interpreted.clone().count(), 4);
-    for heading in interpreted {
+    for id in crate::playground::compiled::IDS {
         let mut model = Model::new(scenes::OPENING);
-        lightcone_app::lab::protocol::open(&mut model, heading.id).expect("a protocol");
+        model.open_sandbox();
+        model.run_program(&crate::playground::compiled::source(id).expect("a program"), true);
         let run = lightcone_app::lab::continued::with_cast(&model);
         let (play, _) = open(free::address_after(&run, model.trace()));
-        assert_eq!(goals::protocol_of(&play.run).map(|it| it.id), Some(heading.id));
+        assert_eq!(goals::protocol_of(&play.run).map(|it| it.id), Some(id));
     }
 }

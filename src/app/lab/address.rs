@@ -241,7 +241,7 @@ pub fn resolve(route: &ProtocolRoute) -> Result<AddressedRun, String> {
     let open = check(route)?;
     let spec = match &route.run {
         Some(ProtocolRun::Link(text)) => {
-            let link = Link::parse(text).map_err(|bad| bad.to_string())?;
+            let link = Link::parse_of_protocol(text).map_err(|bad| bad.to_string())?;
             let protocol = match link.spec.drawing() {
                 Some(plan) => Some(protocols::of_drawing(plan)),
                 None => protocol::is_run_of(&open, &link.spec).then_some(open),

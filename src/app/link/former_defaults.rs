@@ -6,6 +6,7 @@
 
 use std::sync::Arc;
 
+use lightcone_course::protocols;
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::sim::{Act, Link, Settings};
 use lightcone_faults::ids::{HOMOGENEOUS, TOPOLOGY, TRANSPORT_COST};
@@ -55,7 +56,7 @@ pub(crate) fn changed_dial(run: &RunSpec) -> Option<&'static str> {
     let is = |name: &str, choice: &str| {
         run.find_dial(name).is_ok_and(|(owner, dial)| dial.write(run.settings().dial(owner, dial)) == choice)
     };
-    match run.scene.id {
+    match protocols::first_scene_id(run.scene.id) {
         "models" if is("models.protocol", "terms") => Some("models.ballots"),
         "in-doubt" if is("in-doubt.doubt", "settle") || !is("in-doubt.matter", "of-c") => {
             Some("in-doubt.ballots")

@@ -19,7 +19,6 @@ pub(super) static HEADING: Heading = Heading {
     title: say!("scene.drawing"),
     summary: say!("drawing.summary"),
     lesson: drawing::LESSON,
-    program: None,
 };
 
 /// The time that the diagram shows after the last event or action.

@@ -13,11 +13,10 @@ mod values;
 use lightcone_engine::sim::Settings;
 
 pub use self::condition::Condition;
-pub use self::loaded::{catalogue, is_recording_program, of, provide};
+pub use self::loaded::{catalogue, of, provide};
 pub use self::parser::parse;
 pub use self::path::{Outcome, Path, ShownLine};
 pub use self::state::StateField;
-pub(crate) use self::values::record_printed;
 pub use self::values::{Values, show};
 use crate::lesson::read_setting;
 use crate::scenes::RunSpec;
@@ -27,8 +26,6 @@ use crate::scenes::RunSpec;
 pub struct Rules {
     /// The kinds of node, in the file's order.
     pub roles: Vec<Role>,
-    /// The sandbox program with its recording calls, or `None` if the protocol runs a built-in scene.
-    pub program: Option<String>,
 }
 
 /// The rules of one kind of node.

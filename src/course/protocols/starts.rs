@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{Heading, Protocol, headings, load, parser};
+use super::{Protocol, headings, load, parser};
 
 const FORMER: &str = include_str!("former_starts.txt");
 
@@ -26,8 +26,7 @@ pub fn load_start(id: &str, version: u32) -> Result<Arc<Protocol>, String> {
 pub fn load_start_from(former: &'static str, id: &str, version: u32) -> Result<Arc<Protocol>, String> {
     let current = load(id)?;
     if let Some(entry) = headings::entry(former, &format!("{id} {version}")) {
-        let heading = Heading { program: entry.heading().program, ..*current.heading };
-        return parser::protocol(Box::leak(Box::new(heading)), &entry).map(Arc::new);
+        return parser::protocol(current.heading, &entry, None).map(Arc::new);
     }
     match version_after(former, id) {
         newest if newest == version => Ok(current),

@@ -28,6 +28,8 @@ pub struct Entry {
     pub scene: &'static Scene,
     /// The display names and icons of the scene's nodes.
     pub cast: &'static [lightcone_engine::sim::Member],
+    /// Whether the nodes keep their clock errors even while clocks are assumed to be accurate.
+    pub(crate) has_skewed_clocks: bool,
     /// The captions shown in the diagram when a claim is violated.
     pub breaches: &'static [Breach],
     /// Additional captions that describe a failed run, for claims that have none in `breaches`. They appear
@@ -75,6 +77,7 @@ impl Entry {
         Self {
             scene,
             cast: &[],
+            has_skewed_clocks: false,
             breaches: &[],
             harms: &[],
             boards: &[],

@@ -3,7 +3,7 @@
 //! Every run accepts them, but the page offers only those that a protocol lists as settings.
 
 use lightcone_engine::base::{Duration, TrueTime};
-use lightcone_engine::sim::{Dial, DialChoice, Routing};
+use lightcone_engine::sim::{Dial, DialChoice, Routing, Topology};
 use lightcone_words::say;
 
 use super::dials::choices;
@@ -123,14 +123,13 @@ impl Dials<'_> {
         self.value(OWNER, &STALE_EXPIRY) != 0
     }
 
-    /// Returns the extra delay of the links that lead to the first node of a sandbox program.
-    pub(super) fn return_delay(self) -> Duration {
-        Duration(self.value(OWNER, &RETURN_DELAY).unsigned_abs())
-    }
-
-    /// Returns the rule by which the messages of a sandbox program are routed.
-    pub(super) fn routing(self) -> Routing {
-        (ROUTING.read)(self.value(OWNER, &ROUTING.dial))
+    /// Returns `topology` with the chosen routing rule, and with the extra delay of the links to the first node.
+    pub(super) fn routed(self, mut topology: Topology) -> Topology {
+        topology.routing = (ROUTING.read)(self.value(OWNER, &ROUTING.dial));
+        for link in topology.links.iter_mut().filter(|link| link.to.index() == 0) {
+            link.delay = link.delay + Duration(self.value(OWNER, &RETURN_DELAY).unsigned_abs());
+        }
+        topology
     }
 }
 

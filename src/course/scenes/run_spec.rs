@@ -172,12 +172,14 @@ impl RunSpec {
         let Stage { mut nodes, topology, spawn, mut script, horizon, stay_least, limits } =
             (self.scene.stage)(self.dials());
         let horizon = horizon.max(self.dials().min_horizon());
+        let mut keeps_skews = self.program.is_some();
         if let Some(entry) = super::entry(self.scene.id) {
             script.cast(entry.cast);
+            keeps_skews |= entry.has_skewed_clocks;
         }
         // If clocks are assumed to be accurate, remove the scene's clock errors and adjustments. Skews
         // requested by a learner's program are kept.
-        if self.is_held("clocks") && self.program.is_none() {
+        if self.is_held("clocks") && !keeps_skews {
             nodes.iter_mut().for_each(|node| node.clock = ClockSpec::default());
             script.retain(|step| !matches!(step, ScriptStep::Act(Act::SetClock(..))));
         }

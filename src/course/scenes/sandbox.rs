@@ -65,11 +65,14 @@ use workload::workload_plan;
 /// The source of the sandbox's default program.
 pub const DEFAULT: &str = include_str!("sandbox/default.txt");
 
+/// The ID of the scene.
+pub const ID: &str = "sandbox";
+
 const SEED: Seed = Seed(1);
 
 /// The sandbox scene, which runs a learner's program on every node.
 pub static SCENE: Scene = Scene {
-    id: "sandbox",
+    id: ID,
     number: "3.5",
     question: Question::Promised,
     title: say!("scene.sandbox"),
@@ -176,13 +179,9 @@ fn stage(dials: Dials<'_>) -> Stage {
     if let Some(at) = source.calm {
         calm::schedule(&mut script, at, lightcone_faults::ALL);
     }
-    let mut topology = Topology { routing: dials.routing(), ..topology(&source) };
-    for link in topology.links.iter_mut().filter(|link| link.to.index() == 0) {
-        link.delay = link.delay + dials.return_delay();
-    }
     Stage {
         nodes: source.nodes.iter().enumerate().map(node).collect(),
-        topology,
+        topology: dials.routed(topology(&source)),
         script,
         horizon: TrueTime::ZERO + source.ends,
         stay_least: Duration::millis(20),

@@ -7,7 +7,7 @@
 use std::cell::{Cell, RefCell};
 
 use js_sys::{Function, Object, Reflect, Uint8Array, WebAssembly};
-use lightcone_course::protocols::{self, rules};
+use lightcone_course::protocols;
 use lightcone_course::scenes::sandbox;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -53,13 +53,10 @@ pub(crate) fn install() {
 }
 
 /// Returns whether the program with the source `text` may run on this thread. The interpreter must be loaded
-/// and, except inside a web worker, `admit` must have approved the program. A protocol's own recording program
-/// needs no approval.
+/// and, except inside a web worker, `admit` must have approved the program.
 pub(crate) fn is_admitted(text: &str) -> bool {
     EXPORTS.with_borrow(Option::is_some)
-        && (ADMITS_ALL.get()
-            || rules::is_recording_program(text)
-            || ADMITTED.with_borrow(|all| all.iter().rev().any(|known| known == text)))
+        && (ADMITS_ALL.get() || ADMITTED.with_borrow(|all| all.iter().rev().any(|known| known == text)))
 }
 
 /// Returns the most recent error, if it was for the program `text`.

@@ -21,13 +21,14 @@ const RETRY_AFTER: Duration = Duration::from_secs(1);
 
 /// The files from which the sandbox takes its example programs. A protocol has a file under `examples/` if its
 /// lesson's programs are tailored to that lesson's diagrams.
-pub(crate) const GALLERY: [&str; 6] = [
+pub(crate) const GALLERY: [&str; 7] = [
     "examples/gossip.md",
     "examples/crdts.md",
     "lessons/ntp.md",
     "examples/chain.md",
     "examples/paxos.md",
     "lessons/zab.md",
+    "examples/lab.md",
 ];
 
 thread_local! {

@@ -138,7 +138,8 @@ fn edited_hand_in_cannot_change_a_switch_a_defence_or_the_program() {
     }
 
     let paxos = task("protocol: paxos\nshows: Agreement breaks\nfaults: none");
-    let program = paxos.start.program().expect("a program").replacen("Rome", "Bern", 1);
+    let program =
+        crate::playground::compiled::source("paxos").expect("a program").replacen("Rome", "Bern", 1);
     let mut reseeded = paxos.start.clone();
     reseeded.seed = Seed(99);
     for run in [paxos.start.clone().with_program(&program).expect("a valid header"), reseeded] {

@@ -45,17 +45,19 @@ impl Played {
 
 /// Runs a protocol with the extra settings and acts of the line `set`.
 fn play(id: &str, set: &str) -> Played {
-    play_edited(id, set, ("", ""))
+    play_program(id, set, None)
 }
 
-/// Like [`play`], after replacing `old` by `new` in the protocol's program.
+/// Like [`play`], but on the protocol's sandbox program, after replacing `old` by `new` in it.
 fn play_edited(id: &str, set: &str, (old, new): (&str, &str)) -> Played {
-    let source = protocols::heading(id).and_then(|heading| heading.program);
-    assert!(source.unwrap_or_default().contains(old), "{old}");
-    let source = source.map(|source| source.replacen(old, new, 1));
+    let source = super::compiled::source(id).expect("a program");
+    assert!(source.contains(old), "{old}");
+    play_program(id, set, Some(&source.replacen(old, new, 1)))
+}
+
+fn play_program(id: &str, set: &str, source: Option<&str>) -> Played {
     let file = FILE.replace("\nuntil:", &format!("\nset: {set}\nuntil:"));
-    let protocol =
-        protocols::parse(&file, id, source.as_deref()).unwrap_or_else(|why| panic!("{set}: {why}"));
+    let protocol = protocols::parse(&file, id, source).unwrap_or_else(|why| panic!("{set}: {why}"));
     let run = &protocol.run.spec;
     let end = protocol.end(run);
     let mut engine = run.start();
@@ -120,8 +122,7 @@ fn consensus_stays_safe_and_usually_finishes_under_loss_and_crashes() {
 #[ignore = "slow"]
 fn protocols_recover_from_a_crash_or_partition_of_any_node_at_any_time() {
     // `protocols.rs` covers the other built-in scenes.
-    let programs = protocols::headings().iter().filter(|it| it.program.is_some()).map(|it| it.id);
-    for id in programs.chain(["raft"]) {
+    for id in super::compiled::IDS.into_iter().chain(["raft"]) {
         for node in play(id, "seed = 1").engine.trace().names() {
             for ms in (25..1_100).step_by(100) {
                 // If Raft's client crashes, its write rightly stays unanswered.

@@ -122,7 +122,7 @@ fn judged(id: &str, property: &str, cause: Cause, seed: Option<u64>) -> Property
         Cause::Tampering => (Some(TAMPERING), None),
         Cause::Decision(..) => (None, None),
         Cause::Edit(old, new) => {
-            let source = protocols::heading(id).and_then(|it| it.program).expect("a program");
+            let source = super::compiled::source(id).expect("a program");
             (None, Some(source.replacen(old, new, 1)))
         }
     };

@@ -10,7 +10,7 @@ use lightcone_pack::previews;
 
 use super::BuildMode;
 use super::files::Files;
-use super::protocols::{self, Protocol};
+use super::protocols;
 use crate::tools::node;
 use crate::{TaskResult, say, shell};
 
@@ -20,20 +20,14 @@ use crate::{TaskResult, say, shell};
 /// against the same limits.
 const LIMITS: [(&str, u64); 4] = [("#play", 850), ("#draw", 650), ("#step", 1_950), ("#thruster", 3_100)];
 
-/// The limit for the Lab's opening scene, and for each protocol that runs without the interpreter.
+/// The limit for the Lab's opening scene, and for each protocol.
 const LAB: u64 = 2_300;
-
-/// The limit for each protocol that runs in the interpreter.
-const LAB_WITH_INTERPRETER: u64 = 3_100;
 
 /// Returns each route that has a limit, with that limit.
 pub fn limits() -> Vec<(String, u64)> {
-    let of_protocol = |protocol: Protocol| {
-        (format!("#home/{}", protocol.id), if protocol.is_interpreted { LAB_WITH_INTERPRETER } else { LAB })
-    };
     let screens =
         LIMITS.into_iter().chain([("#home/debris", LAB)]).map(|(address, limit)| (address.to_owned(), limit));
-    screens.chain(protocols::all().into_iter().map(of_protocol)).collect()
+    screens.chain(protocols::ids().map(|id| (format!("#home/{id}"), LAB))).collect()
 }
 
 /// For each route in [`limits`], the names of the files that it loads.

@@ -132,7 +132,8 @@ pub(crate) fn is_same(one: &str, other: &str) -> bool {
 }
 
 fn set_up(step: &Step, goal: &ShownRun) -> String {
-    let mut text = format!("{} {} {} ", step.id, goal.spec.scene.id, goal.spec.seed.0);
+    let scene = lightcone_course::protocols::first_scene_id(goal.spec.scene.id);
+    let mut text = format!("{} {scene} {} ", step.id, goal.spec.seed.0);
     if let Some(challenge) = step.task.challenge() {
         return text + challenge.workload.name;
     }

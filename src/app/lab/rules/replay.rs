@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lightcone_course::protocols::rules::Rules;
+use lightcone_course::protocols::{self, rules::Rules};
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::{Engine, HandlerRecord, Trace};
@@ -23,10 +23,8 @@ impl Replay {
     /// Repeats `run` as far as `trace` goes. Returns `None` if the result differs, as it can if a link carries a
     /// former version of the program.
     pub fn of(rules: &'static Rules, run: RunSpec, trace: Arc<Trace>) -> Option<Self> {
-        let setup = match &rules.program {
-            Some(source) => run.clone().with_program(source).ok()?.setup(),
-            None => run.setup(),
-        };
+        // Only compiled programs record their rules.
+        let setup = protocols::on_compiled_scene(&run).as_ref().unwrap_or(&run).setup();
         let mut engine = Engine::explaining(Arc::new(setup), run.tape.clone());
         while engine.trace().turns() < trace.turns() && engine.step().is_ok() {}
         // Actions can follow the last turn.

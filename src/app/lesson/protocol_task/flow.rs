@@ -54,7 +54,7 @@ pub fn save_view(model: &Model) -> Option<String> {
 /// Shows the step and the view that [`save_view`] serialised. Does nothing unless they belong to the open task's run.
 pub fn resume_view(model: &mut Model, saved: &str) {
     let Some(route) = Route::protocol_in(saved) else { return };
-    let Some(Ok(link)) = route.link().map(|link| Link::parse(&link)) else { return };
+    let Some(Ok(link)) = route.link().map(|link| Link::parse_of_protocol(&link)) else { return };
     if open(model).is_none()
         || link.spec.tape != model.spec().tape
         || save_view(model).as_deref() == Some(saved)

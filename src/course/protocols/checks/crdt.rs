@@ -1,4 +1,4 @@
-//! The properties of the replicated counter in `programs/crdt.txt`.
+//! The properties of the replicated counter, [`lightcone_programs::crdt`].
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{EventKind, Trace};
@@ -11,7 +11,7 @@ use crate::scenes::Evidence;
 const ADDS: &str = "adds a gift";
 const TOTAL: &str = "total";
 
-/// Returns whether the update that a program printed at `event` reached its disk. A crash can come in between.
+/// Returns whether the update that a program recorded at `event` reached its disk. A crash can come in between.
 pub(super) fn is_saved(trace: &Trace, event: EventId) -> bool {
     trace.events_from(event.index() + 1).next().is_some_and(|next| trace.kind(next) == EventKind::Write)
 }

@@ -1,4 +1,4 @@
-//! The properties of the gossip protocol in `programs/gossip.txt`.
+//! The properties of the gossip protocol, [`lightcone_programs::push_gossip`].
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{EventKind, Trace};

@@ -1,4 +1,4 @@
-//! The properties of the NTP client in `programs/ntp.txt`. Offsets and errors are in milliseconds.
+//! The properties of the NTP client, [`lightcone_programs::ntp`]. Offsets and errors are in milliseconds.
 
 use lightcone_engine::base::{Duration, EventId, NodeId, WallReading};
 use lightcone_engine::sim::{EventKind, NodeStatus, Trace};
@@ -20,7 +20,7 @@ const ROUNDING: u64 = 2;
 /// The time for which a reply shows that the server is reachable. The client polls once per second.
 const MAX_REPLY_AGE: Duration = Duration::secs(3);
 
-/// The result of one exchange, which the client prints as `offset 300 ± 100`.
+/// The result of one exchange, which the client records as `offset 300 ± 100`.
 struct Sample {
     event: EventId,
     offset: i64,

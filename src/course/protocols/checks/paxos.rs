@@ -1,4 +1,4 @@
-//! The properties of single-decree Paxos in `programs/paxos.txt`.
+//! The properties of single-decree Paxos, [`lightcone_programs::paxos`].
 //!
 //! A value is *chosen* once a majority has accepted it in one ballot, whether or not any proposer *learns* that.
 

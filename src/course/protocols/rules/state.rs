@@ -118,7 +118,7 @@ fn of_json(value: &Value, format: Format) -> RuleValue {
         (Value::Number(index), Format::Nodes) => index.as_u64().map(|index| NodeId(index as u16)).into(),
         (Value::Number(number), _) => number.as_i64().unwrap_or(i64::MAX).into(),
         (Value::String(name), Format::Variant) => name.to_lowercase().into(),
-        (Value::String(text), _) => super::values::from_debug(text),
+        (Value::String(text), _) => text.as_str().into(),
         (Value::Array(items), Format::Tuple) => {
             RuleValue::Tuple(items.iter().map(|item| of_json(item, format)).collect())
         }
@@ -128,11 +128,16 @@ fn of_json(value: &Value, format: Format) -> RuleValue {
         }
         (Value::Array(items), _) => items.iter().map(|item| of_json(item, format)).collect(),
         (Value::Object(map), Format::Variant) => map.keys().next().map(|name| name.to_lowercase()).into(),
-        (Value::Object(map), Format::Keys) => map.keys().map(|key| super::values::from_debug(key)).collect(),
+        (Value::Object(map), Format::Keys) => map.keys().map(|key| of_key(key)).collect(),
         (Value::Object(map), Format::Count) => map.len().into(),
         (Value::Object(map), Format::Nodes) => map.keys().map(|key| key.parse().ok().map(NodeId)).collect(),
         (Value::Object(map), _) => RuleValue::Tuple(map.values().map(|item| of_json(item, format)).collect()),
     }
+}
+
+/// Reads a map's key, which JSON writes as a string even if it is a number.
+fn of_key(key: &str) -> RuleValue {
+    key.parse::<i64>().map_or_else(|_| key.into(), RuleValue::from)
 }
 
 fn of_widget(widget: &Widget) -> Option<RuleValue> {

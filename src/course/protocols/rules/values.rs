@@ -1,7 +1,6 @@
-//! The values that a handler recorded: how a sandbox program prints them, and how the Lab shows them.
+//! The values that a handler recorded, and how the Lab shows them.
 
-use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::{Context, Rule, RuleValue, Trace};
+use lightcone_engine::sim::{Rule, RuleValue, Trace};
 use lightcone_words::{say, translate, translate_formatted};
 
 /// The greatest number of items of a list that are shown. Earlier ones are left out.
@@ -60,48 +59,4 @@ pub fn show(value: &RuleValue, trace: &Trace) -> String {
         }
         RuleValue::List(items) => format!("[{}]", joined(items)),
     }
-}
-
-/// Records a rule if the run is being explained and a sandbox program has printed `rule: ID; NAME = VALUE; …`.
-/// Returns whether it did.
-pub(crate) fn record_printed(line: &str, cx: &mut Context<'_>) -> bool {
-    let Some(record) = line.strip_prefix("rule: ").filter(|_| cx.is_explaining()) else { return false };
-    let mut parts = record.split("; ");
-    let id = parts.next().unwrap_or_default().to_owned();
-    let values = parts.filter_map(|part| part.split_once(" = ")).map(|(name, text)| (name, from_debug(text)));
-    cx.rule(id, &Vec::from_iter(values));
-    true
-}
-
-/// Reads a value in Rust's `Debug` format. `@2` is the node with index 2.
-pub(super) fn from_debug(text: &str) -> RuleValue {
-    let inside = |open: &str, close: char| text.strip_circumfix(open, close);
-    if let Some(value) = inside("Some(", ')') {
-        return from_debug(value);
-    }
-    if let Some(list) = inside("(", ')') {
-        return RuleValue::Tuple(items(list));
-    }
-    if let Some(list) = inside("[", ']').or_else(|| inside("{", '}')) {
-        return RuleValue::List(items(list));
-    }
-    if let Some(index) = text.strip_prefix('@').and_then(|index| index.parse().ok()) {
-        return NodeId(index).into();
-    }
-    match (text, text.parse::<i64>(), text.parse::<u64>()) {
-        (_, Ok(number), _) => number.into(),
-        (_, _, Ok(number)) => number.into(),
-        ("None", ..) => RuleValue::None,
-        ("true" | "false", ..) => (text == "true").into(),
-        _ => text.trim_matches('"').into(),
-    }
-}
-
-fn items(list: &str) -> Vec<RuleValue> {
-    let mut depth = 0;
-    let is_separator = |letter: char| {
-        depth += i32::from("([{".contains(letter)) - i32::from(")]}".contains(letter));
-        depth == 0 && letter == ','
-    };
-    list.split(is_separator).map(str::trim).filter(|item| !item.is_empty()).map(from_debug).collect()
 }

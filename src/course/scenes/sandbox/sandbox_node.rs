@@ -13,7 +13,6 @@ use serde::{Serialize, Serializer};
 use super::faces::{ByzantineState, HandlerRole, SECOND_FACE, face_of};
 use super::interpreter::{ask, outcome};
 use super::source::Source;
-use crate::protocols::rules;
 
 /// The storage key under which a node's `disk` field is persisted.
 pub(super) const DISK: &str = "disk";
@@ -172,7 +171,6 @@ fn execute(effect: EffectKind, part: HandlerRole, cx: &mut Context<'_>) {
             cx.send_as(Class::Ordinary, NodeId(to), label.word, label.number, &part.with_face_tag(&message));
         }
         EffectKind::Note(Label { word, number: Some(number) }) => cx.local_nth(part.label(word), number),
-        EffectKind::Print(line) if rules::record_printed(&line, cx) => {}
         EffectKind::Note(Label { word, number: None }) | EffectKind::Print(word) => {
             cx.local(part.label(word));
         }

@@ -234,7 +234,7 @@ fn deposed_leader_is_not_called_the_leader() {
 
 #[test]
 fn learning_a_value_that_no_majority_accepted_violates_agreement() {
-    let program = protocols::heading("paxos").unwrap().program.unwrap().replace("usize = 2;", "usize = 1;");
+    let program = crate::playground::compiled::source("paxos").unwrap().replace("usize = 2;", "usize = 1;");
     let ended =
         Ended::with_program("paxos", "at 0 s crash Lyra; at 0 s crash Orion", Some(&program)).unwrap();
     assert_eq!(ended.text(), "Ann learned Rome, which no majority had accepted");

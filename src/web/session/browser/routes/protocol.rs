@@ -4,26 +4,25 @@ use lightcone_app::lab::address::{self, OpenError};
 use lightcone_app::lab::opening::saved_session;
 use lightcone_app::lab::protocol::KEY_PREFIX;
 use lightcone_app::route::{ProtocolRoute, Route};
-use lightcone_app::{Dialog, Msg, saved_program};
+use lightcone_app::{Dialog, Link, Msg, saved_program};
 use lightcone_course::protocols;
 
 use crate::kit::interpreter;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::session::code::sandbox;
 use crate::session::lab::{opening, present};
 use crate::session::lesson::guided;
 use crate::session::page::Page;
 use crate::shell::host::Request;
 
-/// Returns the programs that the interpreter must admit before `route` can open: the protocol's own, and any
-/// former version in the route's link or in the `saved` session.
+/// Returns the programs that the interpreter must admit before `route` can open: any former program of
+/// the protocol that the route's link or the `saved` session still needs.
 fn missing_programs(route: &ProtocolRoute, saved: Option<&str>) -> Vec<String> {
     let Some(heading) = protocols::heading(&route.id) else { return Vec::new() };
-    let Some(own) = heading.program else { return Vec::new() };
-    let linked = route.link().and_then(|link| sandbox::program_of(&link));
+    let link = route.link().and_then(|text| Link::parse_of_protocol(&text).ok());
+    let linked = link.and_then(|link| link.spec.program().map(str::to_owned));
     let mut programs = Vec::new();
-    for text in [Some(own.to_owned()), linked, saved.and_then(saved_program)].into_iter().flatten() {
+    for text in [linked, saved.and_then(saved_program)].into_iter().flatten() {
         if heading.has_program(&text) && !interpreter::is_admitted(&text) {
             programs.push(text);
         }
@@ -47,7 +46,7 @@ pub(crate) async fn admit_protocol(route: &Route) {
     }
 }
 
-/// Opens a protocol's route, first loading its program if it has one.
+/// Opens a protocol's route, first loading any former program that it needs.
 pub(super) fn open(page: Page, route: ProtocolRoute) {
     let route = super::situation::up_to_date(route);
     let key = format!("{KEY_PREFIX}{}", route.id);

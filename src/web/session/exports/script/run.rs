@@ -6,7 +6,6 @@ use lightcone_app::lab::address;
 use lightcone_app::link::NO_HASH;
 use lightcone_app::route::{ProtocolRoute, Route};
 use lightcone_app::{FORMAT, Link, View, figure};
-use lightcone_course::protocols;
 use lightcone_course::scenes::{self, RunSpec, Verdict};
 use lightcone_diagram::{Theme, svg};
 use lightcone_engine::sim::{Ended, Position, Recording, Settings, Tape};
@@ -231,9 +230,6 @@ pub(super) fn scenes() -> Result<types::Scenes, JsError> {
 
 /// Returns the run that a protocol's address describes.
 fn protocol_link(route: &ProtocolRoute) -> Result<Link, JsError> {
-    if protocols::heading(&route.id).is_some_and(|heading| heading.program.is_some()) {
-        return Err(JsError::new(NEEDS_INTERPRETER));
-    }
     address::resolve(route).map(|run| run.link).map_err(|why| JsError::new(&why))
 }
 
