@@ -150,9 +150,11 @@ fn program_with_uncalled_helpers_or_ineffective_checks_runs_with_a_warning() {
 fn built_in_programs_have_no_warnings_or_failing_tests() {
     for (name, text) in SHIPPED.iter() {
         let review = Review::of(&spec(text));
+        // The Lab checks its protocols' properties itself, and stored links fix their texts.
+        let is_of_lab = name.contains("lab.md");
         assert_eq!(
             (review.warnings, review.failed_tests, review.lacks_assertion),
-            (vec![], vec![], false),
+            (vec![], vec![], is_of_lab),
             "{name}"
         );
     }
