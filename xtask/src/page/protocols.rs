@@ -5,5 +5,5 @@ pub mod catalogue;
 
 /// Returns the protocols' IDs, as in the address `#home/ID`, in the order of the gallery.
 pub fn ids() -> impl Iterator<Item = &'static str> {
-    catalogue::RULES.iter().map(|(id, _)| *id)
+    catalogue::ENTRIES.split("\n[").skip(1).filter_map(|entry| Some(entry.split_once(']')?.0))
 }
