@@ -50,8 +50,8 @@ impl Paxos {
         accepted: Option<Proposal>,
         cx: &mut Net<'_, '_>,
     ) {
-        self.record_reply("promise", cx);
         rule!(cx, "promise", forBallot = ballot, accepted);
+        self.record_state("promise", cx);
         if !matches!(self.request, Some(Message::Prepare(own)) if own == ballot) {
             return rule!(cx, "stale");
         }
@@ -75,8 +75,8 @@ impl Paxos {
     }
 
     pub(super) fn on_accepted(&mut self, acceptor: NodeId, ballot: Ballot, cx: &mut Net<'_, '_>) {
-        self.record_reply("accepted", cx);
         rule!(cx, "accepted", forBallot = ballot);
+        self.record_state("accepted", cx);
         let value = match self.request {
             Some(Message::Accept(own, value)) if own == ballot => value,
             _ => return rule!(cx, "stale"),
@@ -94,8 +94,8 @@ impl Paxos {
     }
 
     pub(super) fn on_nack(&mut self, promised: Ballot, cx: &mut Net<'_, '_>) {
-        self.record_reply("nack", cx);
         rule!(cx, "nack", promised);
+        self.record_state("nack", cx);
         if self.request.is_none() || promised <= self.disk.ballot {
             return rule!(cx, "stale");
         }
@@ -152,8 +152,8 @@ impl Paxos {
         self.members.proposers[self.own_rank(cx)].wish
     }
 
-    /// Records the start of a reply's handler, with the state that each of them tests.
-    fn record_reply(&self, handler: &'static str, cx: &mut Net<'_, '_>) {
+    /// Records the state that the handlers of all replies test.
+    fn record_state(&self, handler: &'static str, cx: &mut Net<'_, '_>) {
         rule!(
             cx,
             handler,
