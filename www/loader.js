@@ -12,7 +12,6 @@
  * @property {Record<string, number>} checksums the checksum of each module and chunk. A development build lacks some
  * @property {Record<string, string[]>} texts the text files that a route needs, keyed by its first segment
  * @property {string[]} lessons the ids of the built-in lessons
- * @property {string[]} interpreted the ids of the protocols that need the interpreter
  */
 /** @typedef {{ __link: typeof import("./linker.js").__link, initSync: () => WebAssembly.Exports }} Program */
 /**
@@ -31,7 +30,7 @@
  */
 
 (() => {
-  const { main, judge, chunks, sizes, checksums, texts, lessons, interpreted } = /** @type {Manifest} */ (JSON.parse('$MANIFEST'));
+  const { main, judge, chunks, sizes, checksums, texts, lessons } = /** @type {Manifest} */ (JSON.parse('$MANIFEST'));
   const build = document.querySelector("meta[name=lightcone-build]")?.getAttribute("content");
 
   /** The names that cards give to the split points, the judge module and other files. @type {Record<string, string>} */
@@ -345,12 +344,12 @@
      * @param {boolean} isEmbedded
      */
     async begin(isFront, isEmbedded) {
-      const [name, protocol] = location.hash.slice(1).split(/[/=]/);
+      const [name] = location.hash.slice(1).split(/[/=]/);
       const point = isFront ? "play" : POINTS.get(name) ?? "lessons";
       const own = Object.hasOwn(texts, name) ? texts[name] : lessons.includes(name) ? [`lessons/${name}.md`] : [];
       const hasExtras = /^#(teach|sandbox|write|practice\/exam|course\/\w+\/read)([/=]|$)/.test(location.hash);
       const modules = awaited(point, [...new Set([main, ...chunksOf(point), ...(hasExtras ? chunksOf("extras") : [])])]);
-      if (point === "step" || (point === "lab" && interpreted.includes(protocol))) moduleOf(judge);
+      if (point === "step") moduleOf(judge);
       for (const address of ["course.txt", ...own].map((text) => `${text}?${build}`)) {
         const answer = fetchText(address);
         earlyTexts.set(address, answer);

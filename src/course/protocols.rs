@@ -14,7 +14,6 @@ mod headings;
 mod lanes;
 mod news;
 mod parser;
-mod programs;
 mod properties;
 mod released;
 pub mod rules;
@@ -33,7 +32,7 @@ pub use self::headings::{Heading, heading, headings};
 pub use self::lanes::{BandValue, Lanes, SnapshotRows, buffered, row_value};
 pub use self::parser::parse;
 pub use self::properties::Property;
-pub use self::released::with_current_names;
+pub use self::released::{first_scene_id, is_compiled, on_compiled_scene, with_current_names};
 pub use self::scenarios::{KeyEvent, Scenario, ScenarioHeading};
 pub use self::starts::{current_start, load_start, load_start_from};
 use crate::lesson::ShownRun;
@@ -77,7 +76,7 @@ pub struct Setting {
     pub choices: Vec<(i64, &'static str)>,
 }
 
-/// Loads a built-in protocol. In the page, the interpreter must have admitted its program first.
+/// Loads a built-in protocol.
 ///
 /// # Errors
 /// Fails if there is no such protocol, or its entry is invalid.
@@ -89,5 +88,5 @@ pub fn load(id: &str) -> Result<Arc<Protocol>, String> {
         let ids = Vec::from_iter(headings().iter().map(|it| it.id)).join(", ");
         format!("there is no protocol {id:?}; choose one of {ids}")
     })?;
-    parser::protocol(heading, &entry).map(Arc::new)
+    parser::protocol(heading, &entry, None).map(Arc::new)
 }

@@ -22,6 +22,7 @@ pub mod breaches;
 pub mod by_hand;
 mod catalogue;
 mod claim;
+mod classic;
 mod dials;
 pub mod drawing;
 pub mod every_order;
@@ -112,8 +113,9 @@ pub static CATALOGUE: &[&Entry] = &[
     &sandbox::ENTRY,
 ];
 
-/// The scenes that no list offers and no lesson can name, because they need the user's input.
-pub static UNLISTED: &[&Entry] = &[&drawing::ENTRY];
+/// The scenes that no list offers and no lesson can name: the user's drawing, and those that only a protocol runs.
+pub static UNLISTED: &[&Entry] =
+    &[&drawing::ENTRY, &classic::NTP, &classic::GOSSIP, &classic::CRDT, &classic::PAXOS];
 
 /// All scenes, in teaching order.
 pub static ALL: &[&Scene] = &{
@@ -165,8 +167,9 @@ pub static OF_LAB: &Scene = &catalogue::switches::SCENE;
 
 /// Looks up a scene by ID.
 pub fn find(id: &str) -> Option<&'static Scene> {
-    // A teacher's lesson may have the ID of an unlisted scene.
-    entry(id).map(|entry| entry.scene).filter(|_| id != drawing::ID)
+    // A lesson may have the ID of an unlisted scene.
+    heading(id)?;
+    entry(id).map(|entry| entry.scene)
 }
 
 /// Returns the scenes that have a lesson with the same ID, in teaching order. See the syllabus for all
@@ -208,7 +211,11 @@ impl Scene {
     /// scene, but this ID need not be a scene ID.
     #[doc(hidden)]
     pub fn lesson_id(&self) -> &'static str {
-        let unlisted = if self.id == drawing::ID { drawing::LESSON } else { self.id };
+        let unlisted = if self.id == drawing::ID {
+            drawing::LESSON
+        } else {
+            entry(self.id).and_then(|it| it.lesson).unwrap_or(self.id)
+        };
         heading(self.id).map_or(unlisted, |heading| heading.lesson_id)
     }
 }

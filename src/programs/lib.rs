@@ -15,16 +15,16 @@
 //! | Versions and deployment | [`impulses`], [`deployer`] |
 //! | Overload | [`crowd`], [`front`], [`backend`], [`overload`] |
 //! | Online shops | [`trade`], [`shop`] |
-//! | Physical clocks | [`stopwatch`], [`committer`] |
+//! | Physical clocks | [`stopwatch`], [`committer`], [`ntp`] |
 //! | Causality and logical clocks | [`letters`], [`informant`], [`timekeeper`], [`broadcast`], [`lookout`] |
-//! | Gossip | [`gossip`] |
+//! | Gossip | [`gossip`], [`push_gossip`] |
 //! | Snapshots | [`ledger`] |
 //! | Failure detection | [`watcher`], [`watched`] |
 //! | Leases and failover | [`lease`], [`fenced_store`], [`pair`], [`standby`] |
-//! | Replication | [`replica`], [`author`], [`store`], [`customer`] |
+//! | Replication | [`replica`], [`author`], [`store`], [`customer`], [`crdt`] |
 //! | Transactions | [`commit`], [`roster`] |
-//! | Agreement | [`general`], [`flood`], [`vote`], [`oral`], [`raft`] |
-//! | Shared parts | [`detectors`] (failure detectors), [`round`] (quorums) |
+//! | Agreement | [`general`], [`flood`], [`vote`], [`oral`], [`raft`], [`paxos`] |
+//! | Shared parts | [`detectors`] (failure detectors), [`round`] (quorums), [`net`] (the sandbox's conventions) |
 //! | Used only by legacy scenes | [`consumer`], [`log_broker`], [`producer`], [`visitor`] |
 //!
 //! To add a program, create a file, a `mod` line and an entry in [`ALL`], and list it in this table.
@@ -43,6 +43,7 @@ pub mod commander;
 pub mod commit;
 pub mod committer;
 mod counts;
+pub mod crdt;
 pub mod crowd;
 pub mod customer;
 pub mod datagrams;
@@ -63,9 +64,13 @@ pub mod letters;
 pub mod lookout;
 pub mod multiplexer;
 pub mod naive_client;
+pub mod net;
+pub mod ntp;
 pub mod oral;
 pub mod overload;
 pub mod pair;
+pub mod paxos;
+pub mod push_gossip;
 pub mod raft;
 pub mod reader;
 mod recent;
@@ -171,6 +176,10 @@ pub static ALL: &[ProgramEntry] = &[
     customer::ENTRY,
     raft::ENTRY,
     raft::client::ENTRY,
+    ntp::ENTRY,
+    push_gossip::ENTRY,
+    crdt::ENTRY,
+    paxos::ENTRY,
 ];
 
 /// Returns the program with the given ID, if any.

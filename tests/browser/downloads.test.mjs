@@ -14,6 +14,9 @@ const VISITOR = { ...BLANK, guided: true, calm: true, expectProblems: true, befo
 const RUN = ".is-protocol .lab-verdicts li";
 const JUDGE = /\/judge-\w+\.wasm/;
 
+/** The address of a run of an earlier release's Paxos, which needs the interpreter. */
+const [FORMER] = /(?<=^two-chosen-one-learned ).+/m.exec(readFileSync(new URL("../system/playground/verdicts/addresses.txt", import.meta.url), "utf8"));
+
 const card = (page) => page.locator(".loading-card");
 const hashOf = (page) => new URL(page.url()).hash;
 const title = (page) => page.locator(".scene h1").innerText();
@@ -29,10 +32,11 @@ async function retry(context, page, pattern, text) {
 
 for (const file of [JUDGE, /\/judge\.js/]) {
   pageTest(`a protocol keeps its address and its run if ${file} fails after a reload`, VISITOR, async ({ context, another }) => {
-    const page = await another({ hash: "#home/paxos", waitFor: RUN });
+    const page = await another({ hash: FORMER, waitFor: RUN });
     const reliable = page.getByRole("switch", { name: "The network is reliable" });
+    const before = hashOf(page);
     await reliable.click();
-    await eventually.match(() => hashOf(page), /^#home\/paxos\/v\d/);
+    await eventually.equal(() => hashOf(page) === before, false);
     const address = hashOf(page);
     await context.route(file, refuse);
     await page.reload();
@@ -52,12 +56,12 @@ for (const file of [JUDGE, /\/judge\.js/]) {
 pageTest("a requested protocol waits for a retry, and the open one stays usable", VISITOR, async ({ context, another }) => {
   await context.route(JUDGE, refuse);
   const page = await another({ hash: "#home/raft", waitFor: RUN });
-  await goTo(page, "#home/paxos/scenario=duel");
+  await goTo(page, FORMER);
   await card(page).getByText("Could not load the interpreter").waitFor();
-  assert.deepEqual([hashOf(page), await page.locator("dialog[open], .bench[inert]").count()], ["#home/paxos/scenario=duel", 0]);
+  assert.deepEqual([hashOf(page), await page.locator("dialog[open], .bench[inert]").count()], [FORMER, 0]);
   await retry(context, page, JUDGE, "Could not load");
   await eventually.match(() => title(page), /Paxos/);
-  assert.deepEqual([hashOf(page), await card(page).count()], ["#home/paxos/scenario=duel", 0]);
+  assert.deepEqual([hashOf(page).split("/v2:")[0], await card(page).count()], ["#home/paxos", 0]);
 });
 
 pageTest("after a deployment, the requested protocol opens", VISITOR, async ({ context, another }) => {
@@ -65,15 +69,15 @@ pageTest("after a deployment, the requested protocol opens", VISITOR, async ({ c
   const page = await another({ hash: "#home/raft", waitFor: RUN });
   const newer = readFileSync(join(DIST, "index.html"), "utf8").replace(/(lightcone-build" content=")\w+/, "$1new");
   await context.route(/lightcone\/$/, (route) => route.fulfill({ contentType: "text/html", body: newer }));
-  await goTo(page, "#home/paxos/scenario=duel");
+  await goTo(page, FORMER);
   await card(page).getByText("Lightcone has been updated").waitFor();
   await context.unroute(JUDGE);
   await page.locator(".scene h1", { hasText: "Paxos" }).waitFor();
-  assert.equal(hashOf(page), "#home/paxos/scenario=duel");
+  assert.match(hashOf(page), /^#home\/paxos\/v2:/);
 });
 
 for (const [file, hash, shown] of firstUnlessExtended([
-  [JUDGE, "#home/paxos", RUN],
+  [JUDGE, FORMER, RUN],
   [/\/lessons\/thruster\.md/, "#thruster", ".answer"],
   [/\/lightcone-\w+\.js$/, "#draw", ".sketch"],
 ])) {
@@ -99,7 +103,7 @@ pageTest("a module with damaged data is downloaded again, and then reported", VI
     return route.fulfill({ contentType: "application/wasm", body });
   });
   const page = await another({ hash: "#home/raft", waitFor: RUN });
-  await goTo(page, "#home/paxos");
+  await goTo(page, FORMER);
   await retry(context, page, JUDGE, "Could not load the interpreter");
   await eventually.match(() => title(page), /Paxos/);
   assert.equal(requests, 2);

@@ -5,6 +5,7 @@ mod aims;
 mod answers;
 mod arrows;
 mod captions;
+pub(crate) mod compiled;
 mod controls;
 mod defences;
 mod dots;

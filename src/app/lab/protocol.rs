@@ -106,7 +106,7 @@ pub(crate) fn with_source<T>(model: &Model, using: impl FnOnce(Source<'_>) -> T)
 /// Opens the protocol `id` as the user left it, or else at the end of its healthy run.
 ///
 /// # Errors
-/// Fails if there is no such protocol, or if its program cannot be loaded.
+/// Fails if there is no such protocol.
 pub fn open(model: &mut Model, id: &str) -> Result<(), String> {
     let protocol = protocols::load(id)?;
     model.close_log();
@@ -161,7 +161,9 @@ pub(crate) fn healthy(protocol: Arc<Protocol>) -> Model {
 /// Shows a shared run of the open protocol. *Undo* returns to the run that it replaces. Returns `false`, and
 /// changes nothing, if the link is damaged or runs something else.
 pub fn open_link(model: &mut Model, text: &str) -> bool {
-    let (Some(protocol), Ok(link)) = (current(model).cloned(), Link::parse(text)) else { return false };
+    let (Some(protocol), Ok(link)) = (current(model).cloned(), Link::parse_of_protocol(text)) else {
+        return false;
+    };
     let protocol = match link.spec.drawing().filter(|_| drawing::current(model).is_some()) {
         Some(_) if drawing::open_address(model, &link) => return true,
         Some(plan) => protocols::of_drawing(plan),
@@ -175,12 +177,13 @@ pub fn open_link(model: &mut Model, text: &str) -> bool {
     true
 }
 
-/// Returns whether `run` simulates the protocol's scene, with the same drawing or a version of its program.
+/// Returns whether `run` simulates the protocol's scene with the same drawing, or a former program of the protocol.
 pub(crate) fn is_run_of(protocol: &Protocol, run: &RunSpec) -> bool {
     let start = &protocol.run.spec;
-    let has_program = start.program() == run.program()
-        || run.program().is_some_and(|text| protocol.heading.has_program(text));
-    start.scene.id == run.scene.id && has_program && start.drawing() == run.drawing()
+    match run.program() {
+        Some(text) => protocol.heading.has_program(text),
+        None => start.scene.id == run.scene.id && start.drawing() == run.drawing(),
+    }
 }
 
 /// Makes the model's run a run of `protocol`, and keeps its position.

@@ -16,14 +16,12 @@ pub struct Heading {
     pub summary: &'static str,
     /// The ID of the lesson that teaches the protocol.
     pub lesson: &'static str,
-    /// The source of the protocol's sandbox program, or `None` if it runs a built-in scene.
-    pub program: Option<&'static str>,
 }
 
 impl Heading {
-    /// Returns whether `source` is the protocol's program, or a released version of it.
+    /// Returns whether `source` is a sandbox program that the protocol ran in an earlier release.
     pub fn has_program(&self, source: &str) -> bool {
-        self.program == Some(source) || super::released::is_version_of(self.id, source)
+        super::released::protocol_of(source) == Some(self.id)
     }
 }
 
@@ -50,7 +48,6 @@ impl Entry {
             title: self.value("title"),
             summary: self.value("summary"),
             lesson: self.value("lesson"),
-            program: super::programs::plain(self.value("program")),
         }
     }
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use lightcone_engine::base::TrueTime;
-use lightcone_engine::sim::Settings;
+use lightcone_engine::sim::{Settings, Tape};
 
 use super::commands::CommandSpec;
 use super::conditions::Condition;
@@ -14,16 +14,15 @@ use super::properties::PropertySpec;
 use super::scenarios::ScenarioSpec;
 use super::{Aim, Heading, Lanes, Protocol, Setting};
 use crate::lesson::{Reader, Until, parse_duration, read_run, read_setting};
-use crate::scenes::{RunSpec, sandbox};
+use crate::scenes::RunSpec;
 
-const REQUIRED_KEYS: [&str; 5] = ["title", "summary", "lesson", "deadline", "property"];
+const REQUIRED_KEYS: [&str; 6] = ["title", "summary", "lesson", "scene", "deadline", "property"];
 const OPTIONAL_KEYS: &[&str] = &[
     "needs",
     "note",
     "headline",
     "harmless if",
     "saved",
-    "program",
     "watch",
     "watch pause",
     "background",
@@ -48,17 +47,15 @@ const NO_SCENARIO: &str = "this line describes a scenario; move it below a `scen
 const MAX_PROPERTIES: usize = 3;
 const MAX_SETTINGS: usize = 3;
 
-/// Parses the entry `id` of a text in the format of `protocols.txt`. `program` replaces the source that the
-/// entry names. This leaks both texts, and is meant for tests.
+/// Parses the entry `id` of a text in the format of `protocols.txt`. `program` is a sandbox program to run
+/// instead of the entry's scene. This leaks the text, and is meant for tests.
 ///
 /// # Errors
 /// Fails if the entry is missing or invalid. The message gives the line.
 pub fn parse(file: &str, id: &str, program: Option<&str>) -> Result<Arc<Protocol>, String> {
     let entry = headings::entry(file.to_owned().leak(), id)
         .ok_or_else(|| format!("there is no protocol {id:?}; begin its entry with `[{id}]`"))?;
-    let mut heading = entry.heading();
-    heading.program = program.map(|source| &*source.to_owned().leak()).or(heading.program);
-    protocol(Box::leak(Box::new(heading)), &entry).map(Arc::new)
+    protocol(Box::leak(Box::new(entry.heading())), &entry, program).map(Arc::new)
 }
 
 /// Prefixes an error message with its place in the protocol file.
@@ -66,19 +63,21 @@ pub(super) fn located(line: usize, why: &str) -> String {
     format!("protocols.txt, line {line}: {why}")
 }
 
-pub(super) fn protocol(heading: &'static Heading, entry: &Entry) -> Result<Protocol, String> {
+pub(super) fn protocol(
+    heading: &'static Heading,
+    entry: &Entry,
+    program: Option<&str>,
+) -> Result<Protocol, String> {
     let error = |line: Option<usize>, why: &str| located(line.unwrap_or(entry.first_line), why);
     if let Some(key) = REQUIRED_KEYS.iter().find(|key| entry.value(key).is_empty()) {
         return Err(error(None, &format!("the protocol has no {key}; add a `{key}:` line")));
     }
-    let mut base = RunSpec::of(&sandbox::SCENE);
-    if let Some(source) = heading.program {
+    let id = entry.value("scene");
+    // Unlike a lesson, a protocol can name an unlisted scene.
+    let mut base =
+        RunSpec::new(id, None, Settings::default(), Tape::default()).map_err(|bad| error(None, &bad.0))?;
+    if let Some(source) = program {
         base = base.with_program(source).map_err(|bad| error(None, &bad.what))?;
-    } else if entry.value("scene").is_empty() {
-        return Err(error(
-            None,
-            "nothing to run; add `scene:`, or `program:` with a name from `programs.rs`",
-        ));
     }
     let mut run_lines = entry.lines.clone();
     run_lines.retain(|(_, key, _)| {

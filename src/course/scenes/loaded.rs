@@ -10,7 +10,7 @@ use super::catalogue::{
     answer_first, audit, crossed_letters, failover, ghost, in_doubt, raft, switches, thruster, two_questions,
 };
 use super::extras::Entry;
-use super::{CATALOGUE, UNLISTED, debris, drawing, sandbox, shop};
+use super::{CATALOGUE, UNLISTED, classic, debris, drawing, sandbox, shop};
 
 /// The scenes that the playground needs.
 pub static OF_PLAYGROUND: &[&Entry] = &[&shop::ENTRY];
@@ -33,6 +33,10 @@ pub static OF_GALLERY: &[&Entry] = &[
     &two_questions::ENTRY,
     &in_doubt::ENTRY,
     &raft::ENTRY,
+    &classic::NTP,
+    &classic::GOSSIP,
+    &classic::CRDT,
+    &classic::PAXOS,
     &sandbox::ENTRY,
 ];
 

@@ -26,7 +26,8 @@ const REMEDIES: &[(&str, &str, &str)] = &[
 
 /// Returns a row as in [`REMEDIES`] for every protocol that `programs.rs` does not cover.
 fn robust() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
-    let scenes = protocols::headings().iter().filter(|it| it.program.is_none() && it.id != "raft");
+    let scenes =
+        protocols::headings().iter().filter(|it| !super::compiled::IDS.contains(&it.id) && it.id != "raft");
     scenes.map(|heading| {
         let remedy = REMEDIES.iter().find(|it| it.0 == heading.id);
         remedy.copied().unwrap_or((heading.id, "protocol.length = 300 s", ""))

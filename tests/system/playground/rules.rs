@@ -4,10 +4,9 @@ use lightcone_app::lab::address;
 use lightcone_app::lab::rules::{self as lab, Explanation, Outcome};
 use lightcone_app::route::Route;
 use lightcone_app::{Model, Msg};
-use lightcone_course::protocols::{self, rules};
+use lightcone_course::protocols::rules;
 use lightcone_course::scenes::{self, RunSpec};
 use lightcone_engine::sim::EventKind;
-use sha2::{Digest, Sha256};
 
 fn visit(fragment: &str) -> Model {
     let mut model = Model::new(scenes::OPENING);
@@ -59,31 +58,15 @@ fn a_crash_has_a_fixed_sentence_and_no_pseudocode() {
 }
 
 #[test]
-fn a_run_that_the_recording_program_does_not_reproduce_has_no_rules() {
-    let run = visit("#home/paxos").spec();
-    let other =
-        run.clone().with_program(&run.program().unwrap().replace("usize = 2;", "usize = 1;")).unwrap();
-    let replay = |run: RunSpec| {
-        let mut engine = run.start();
+fn a_former_program_has_rules_only_if_the_compiled_one_reproduces_its_run() {
+    let run = super::compiled::interpreted(&visit("#home/paxos").spec());
+    let duel = visit("#home/paxos/scenario=duel").spec();
+    let replay = |traced: &RunSpec| {
+        let mut engine = traced.start();
         while engine.turns() < 30 && engine.step().is_ok() {}
-        lab::Replay::of(rules::of("paxos").unwrap(), run, engine.trace().clone().into())
+        lab::Replay::of(rules::of("paxos").unwrap(), run.clone(), engine.trace().clone().into())
     };
-    assert!(replay(run).is_some() && replay(other).is_none());
-}
-
-/// A link carries its program, and opens as the protocol only if that text is known.
-#[test]
-fn programs_without_their_recording_calls_are_the_texts_that_links_carry() {
-    for (id, hash) in [
-        ("crdt", 0xd80d_5e46_fe16_234d),
-        ("gossip", 0x70a7_626b_2622_9daa),
-        ("ntp", 0x9891_a492_340c_9c11),
-        ("paxos", 0x7e3b_91ff_c740_63a5),
-    ] {
-        let text = protocols::heading(id).and_then(|it| it.program).unwrap();
-        assert!(Sha256::digest(text).starts_with(&u64::to_be_bytes(hash)), "{id}:\n{text}");
-        assert!(rules::of(id).and_then(|it| it.program.as_ref()).unwrap().contains("rule: "), "{id}");
-    }
+    assert!(replay(&run).is_some_and(|it| it.explain_call(0).is_some()) && replay(&duel).is_none());
 }
 
 #[test]

@@ -8,7 +8,7 @@ use serde_json::json;
 use super::files::Files;
 use super::module::Program;
 use super::split::{LESSONS, is_needed_by};
-use super::{protocols, texts};
+use super::texts;
 use crate::TaskResult;
 
 /// Names of the code splitting points defined in `src/web/kit/split.rs`.
@@ -53,7 +53,6 @@ pub fn script(files: &Files, main: &Program, judge: &Program, is_release: bool) 
         "checksums": BTreeMap::from_iter(checked.map(|(name, content)| (name, checksum(content)))),
         "texts": BTreeMap::from(["play", "step"].map(|name| (name, texts(files, name)))),
         "lessons": Vec::from_iter(lessons),
-        "interpreted": Vec::from_iter(protocols::all().into_iter().filter(|it| it.is_interpreted).map(|it| it.id)),
     });
     let loader = texts::source("loader.js")?.replace("$MANIFEST", &manifest.to_string());
     Ok(loader + &texts::source("start.js")?.replace("$SCRIPT", &main.script))
@@ -63,14 +62,13 @@ pub fn script(files: &Files, main: &Program, judge: &Program, is_release: bool) 
 /// route loads.
 pub fn files_of(files: &Files, address: &str, judge: &Program) -> Vec<String> {
     let name = address.trim_start_matches('#');
-    let in_lab = name.strip_prefix("home/");
     let point = match name {
         "play" | "draw" | "step" => name,
-        _ if in_lab.is_some() => "lab",
+        _ if name.starts_with("home/") => "lab",
         _ => LESSONS,
     };
     let mut all = [chunks(files, point), texts(files, name)].concat();
-    if point == "step" || protocols::all().iter().any(|it| it.is_interpreted && Some(it.id) == in_lab) {
+    if point == "step" {
         all.extend(["judge.js", &judge.script, &judge.wasm].map(str::to_owned));
     }
     all

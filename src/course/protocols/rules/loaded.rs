@@ -8,7 +8,6 @@ use std::sync::OnceLock;
 
 use super::Rules;
 use crate::protocols::catalogue::RULES as FILES;
-use crate::protocols::programs;
 
 static PARSED: [OnceLock<Option<Rules>>; FILES.len()] = [const { OnceLock::new() }; FILES.len()];
 
@@ -25,8 +24,7 @@ pub fn provide() {
 
 fn find(id: &str) -> Option<&'static Rules> {
     let index = FILES.iter().position(|file| file.0 == id)?;
-    let parse = || Some(Rules { program: programs::recording(id), ..super::parse(FILES[index].1).ok()? });
-    PARSED[index].get_or_init(parse).as_ref()
+    PARSED[index].get_or_init(|| super::parse(FILES[index].1).ok()).as_ref()
 }
 
 /// Returns the rules of a built-in protocol, if they have loaded.
@@ -38,9 +36,4 @@ pub fn of(id: &str) -> Option<&'static Rules> {
 /// would download the rules early.
 pub fn catalogue() -> impl Iterator<Item = (String, &'static str)> {
     FILES.iter().flat_map(|file| super::texts::entries(file.1))
-}
-
-/// Returns whether `source` is the [program](Rules::program) of rules that are in use.
-pub fn is_recording_program(source: &str) -> bool {
-    PARSED.iter().filter_map(OnceLock::get).flatten().any(|rules| rules.program.as_deref() == Some(source))
 }
