@@ -17,7 +17,8 @@ const FILE: &str = protocols::catalogue::ENTRIES;
 /// Returns every protocol that `programs.rs` does not cover, with the settings that make it safe and live, and the
 /// property that it may still violate.
 fn robust() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
-    let scenes = protocols::headings().iter().filter(|it| it.program.is_none() && it.id != "raft");
+    let scenes =
+        protocols::headings().iter().filter(|it| !super::compiled::IDS.contains(&it.id) && it.id != "raft");
     scenes.map(|heading| {
         let fields = super::folders::cases(heading.id, "safe with").pop().unwrap_or_default();
         (heading.id, *fields.first().unwrap_or(&"protocol.length = 300 s"), *fields.get(1).unwrap_or(&""))

@@ -7,7 +7,6 @@ use lightcone_engine::late;
 
 use super::Rules;
 use crate::protocols::catalogue::RULES as FILES;
-use crate::protocols::programs;
 
 static PARSED: [OnceLock<Option<Rules>>; FILES.len()] = [const { OnceLock::new() }; FILES.len()];
 
@@ -18,8 +17,7 @@ late! {
 
 fn find(id: &str) -> Option<&'static Rules> {
     let index = FILES.iter().position(|file| file.0 == id)?;
-    let parse = || Some(Rules { program: programs::recording(id), ..super::parse(FILES[index].1).ok()? });
-    PARSED[index].get_or_init(parse).as_ref()
+    PARSED[index].get_or_init(|| super::parse(FILES[index].1).ok()).as_ref()
 }
 
 /// Returns the rules of a built-in protocol.
@@ -28,9 +26,4 @@ fn find(id: &str) -> Option<&'static Rules> {
 /// Fails if the rules have not loaded, or there is no such protocol.
 pub fn of(id: &str) -> Result<&'static Rules, Missing> {
     FIND_RULES.get()?(id).ok_or(Missing::Unknown)
-}
-
-/// Returns whether `source` is the [program](Rules::program) of rules that are in use.
-pub fn is_recording_program(source: &str) -> bool {
-    PARSED.iter().filter_map(OnceLock::get).flatten().any(|rules| rules.program.as_deref() == Some(source))
 }
