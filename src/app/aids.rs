@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use lightcone_course::lesson::aids::{self, Aids, Reading, Twins};
+use lightcone_course::lesson::aids::{self, Reading};
 use lightcone_course::lesson::{Pick, Until};
 use lightcone_course::scenes::{Evidence, RunSpec};
 use lightcone_diagram::aids::outcome::{self, Readout};
@@ -12,34 +12,13 @@ use lightcone_diagram::{Drawing, instruments};
 use lightcone_engine::base::{MessageId, TrueTime};
 use lightcone_engine::sim::{Engine, EventKind, MessageState, Setup, Tape, Trace};
 
+pub(crate) use crate::lesson::frame::aids::of;
+pub use crate::lesson::frame::aids::{fixes_scale, twins};
 use crate::session::Revision;
-use crate::subject::Subject;
-use crate::{Model, Panel, ViewAs};
+use crate::{Model, ViewAs};
 
 /// The height in pixels of the banner that summarises a run's results above a printed diagram.
 pub(crate) const BAND: f64 = 84.0;
-
-/// Returns the annotations, such as timeout indicators, that the current lesson step adds to its diagram.
-/// Returns `None` unless that diagram is on screen.
-pub(crate) fn of(model: &Model) -> Option<&Aids> {
-    let is_own = model.guide().is_shown && Subject::of(model).can_run() && !model.shows_search_result();
-    model.pictured_run().filter(|shown| is_own && shown.spec.scene.id == model.scene().id)?;
-    Some(&model.guide().picture()?.aids)
-}
-
-/// Returns the alternative runs (twins) that the lesson step shows side by side, if they are visible. They
-/// are hidden while the user views the run as one node, since a node cannot know which run it is in.
-pub fn twins(model: &Model) -> Option<&Twins> {
-    let is_covered = [Panel::World, Panel::Table].iter().any(|panel| model.page().is_open(*panel));
-    of(model)?.twins.as_deref().filter(|_| model.view.view_as == ViewAs::Outside && !is_covered)
-}
-
-/// Returns whether the lesson step's whole time range must be drawn to scale. Timeout indicators,
-/// transmission intervals and side-by-side runs all require this. A protocol may ask for it too.
-pub fn fixes_scale(model: &Model) -> bool {
-    of(model).is_some_and(|aids| !aids.fuses.is_empty() || aids.has_ribbons || aids.twins.is_some())
-        || model.run_kind().picture().is_some_and(|picture| picture.is_true_scale)
-}
 
 /// Returns `picture` placed below a banner with the results that the lesson step measures, if there are any.
 /// `height` is the banner's, in pixels.

@@ -2,12 +2,12 @@
 //! or settings, linked runs, or executions in a log.
 //!
 //! The compared runs are listed in the view, so that they are part of links and can be undone.
-//! [`ComparedRuns`] executes them, except for a [pinned](crate::lab::pin) run.
+//! `ComparedRuns` executes them, except for a [pinned](crate::lab::pin) run.
 
 mod run;
-mod runs;
+pub(crate) mod runs;
 mod sources;
-mod spec;
+pub(crate) mod spec;
 
 use std::sync::Arc;
 
@@ -17,6 +17,7 @@ pub(crate) use self::runs::ComparedRuns;
 pub use self::spec::{Beside, CompareTarget, ComparedRunSource, ComparedRunSpec, MAX_BESIDE};
 use crate::Panel;
 use crate::model::Model;
+pub use crate::msg::view::Comparing;
 use crate::playback::Pace;
 use crate::screen;
 use crate::subject::Subject;
@@ -25,19 +26,6 @@ use lightcone_analysis::{Comparison, Standing};
 use lightcone_diagram::Look;
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::say;
-
-/// A UI action that controls the side-by-side comparison of runs.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Comparing {
-    /// Adds one or more runs to the side-by-side comparison.
-    With(CompareTarget),
-    /// Selects an event in the compared run with this index, and its counterpart in the current run.
-    Select(usize, EventId),
-    /// Removes the compared run with this index.
-    Drop(usize),
-    /// Ends the comparison, and shows only the current run.
-    Stop,
-}
 
 /// Returns the time axis for showing runs side by side. An outside observer gets the causal axis, which
 /// aligns equal events across runs. From a single node's perspective, only its wall clock is available.

@@ -4,7 +4,7 @@
 //! A hand-in is untrusted input. [`Gradebook`] checks its evidence against the lessons, and ignores the
 //! results that it claims.
 
-mod format;
+pub(crate) mod format;
 mod grading;
 mod migrate;
 pub mod module;
@@ -17,10 +17,11 @@ use lightcone_words::say;
 
 use self::backup::Backup;
 use self::courses::NamedCourse;
+pub use self::format::task::{Program, Task};
 pub use self::format::{backup, challenge_evidence::Best, fixes, identity, problems, records};
 pub(crate) use self::format::{evidence, pasted_html, puzzles};
 pub use self::grading::challenges::{Draft, Submission};
-pub use self::grading::gradebook::{Gradebook, Mark, Outcome, Row, Task};
+pub use self::grading::gradebook::{Gradebook, Mark, Outcome, Row};
 pub use self::grading::{courses, derived_lessons, driver, file_discovery, problem_set_copies};
 pub use self::migrate::{added_lessons, earlier_editions, editions, faulty_question};
 use self::records::Records;
@@ -94,23 +95,6 @@ pub struct HandIn {
     pub module: Option<ModuleMarker>,
     /// The evidence for the module's tasks outside lessons.
     pub records: Records,
-}
-
-/// A learner's work on one programming exercise.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Program {
-    /// The exercise's id.
-    pub exercise: String,
-    /// The last source code that passed before the solution was revealed. Empty if there is none.
-    pub passed: String,
-    /// The source code currently in the editor. Left empty if it is the same as the passing version in
-    /// `passed`.
-    pub draft: String,
-    /// Whether the page marked the exercise as solved.
-    pub is_solved: bool,
-    /// Whether the page revealed the exercise's solution.
-    pub is_shown: bool,
 }
 
 /// Returns whether `text` starts with the header of a hand-in file.

@@ -6,17 +6,18 @@
 mod file;
 mod state;
 
+use lightcone_diagram::Axis;
 use lightcone_engine::sim::{Recording, Trace};
+use lightcone_formats::LOG_STEP;
 use lightcone_formats::report::Counts;
 use lightcone_formats::trace_json::Record;
 
 pub use self::file::{ErrorRow, LogFile, LogView};
 pub(crate) use self::state::ImportedLog;
-use crate::log_figure::axis_of_log;
 use crate::model::Model;
+use crate::msg::Msg;
 use crate::session::Session;
 use crate::titles;
-use crate::update::Msg;
 use crate::view::View;
 use crate::view::history::ViewHistory;
 
@@ -72,11 +73,6 @@ impl Model {
     /// Returns the displayed log execution in the form used for export, if a log is open.
     pub(crate) fn record(&self) -> Option<Record<'_>> {
         Some(self.log.as_ref()?.record(self.trace()))
-    }
-
-    /// Returns the model to save when the page closes: the suspended one if a log is open, otherwise `self`.
-    pub fn session(&self) -> &Self {
-        self.suspended.as_deref().unwrap_or(self)
     }
 
     /// Returns the format name of the displayed log, if a log is open.
@@ -160,4 +156,18 @@ impl Msg {
             | Self::Instrument(_) => false,
         }
     }
+}
+
+/// Number of events inspected to decide whether a log has meaningful times.
+const EVENTS_TRIED: usize = 64;
+
+/// Chooses the diagram axis for an imported log or figure. Uses time if the events have meaningful times.
+/// Uses causal order if the times are synthetic, with each event one fixed step after its latest cause.
+pub fn axis_of_log(trace: &Trace) -> Axis {
+    let is_behind_cause = |event| {
+        let last = trace.causes(event).map(|cause| trace.at(cause).0).max();
+        trace.at(event).0 == last.map_or(0, |last| last + LOG_STEP)
+    };
+    let has_times = trace.states_walls() || !trace.events().take(EVENTS_TRIED).all(is_behind_cause);
+    if has_times { Axis::TrueTime } else { Axis::Causal }
 }

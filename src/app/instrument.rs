@@ -11,6 +11,7 @@ use lightcone_engine::base::Duration;
 use lightcone_engine::sim::NodeCard;
 
 use self::state::InstrumentState;
+pub use crate::msg::view::InstrumentMsg;
 use crate::subject::Subject;
 use crate::{Model, Msg, NetworkMsg, Panel, ViewAs, titles};
 
@@ -21,17 +22,6 @@ const MAX_NODES: usize = 100;
 /// A timeline of client calls. It is the default specialised view (instrument) for a program that has a
 /// client workload.
 static CALLS: InstrumentSpec = InstrumentSpec::of(InstrumentKind::History);
-
-/// A message that changes an instrument (a specialised state view) without affecting the run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum InstrumentMsg {
-    /// Shows the given instrument, or only the space-time diagram if `None`.
-    Show(Option<InstrumentKind>),
-    /// Sets the value of the named drag handle, which affects only the view.
-    Move(String, i64),
-    /// Highlights an element and pauses time, or clears the highlight if `None`.
-    Point(Option<Hit>),
-}
 
 /// Returns the message to send when a drag handle with this `effect` is set to `value`.
 pub fn message(effect: &Effect, value: i64) -> Msg {

@@ -70,6 +70,7 @@ mod lesson;
 pub mod link;
 pub mod matrix;
 mod model;
+mod msg;
 pub mod next;
 mod page_state;
 pub mod picture;
@@ -77,7 +78,9 @@ pub mod planning;
 pub mod play;
 mod playback;
 pub mod practice;
+mod presenter;
 pub mod puzzle;
+mod queries;
 pub mod route;
 mod sandbox;
 mod saved;
@@ -93,6 +96,7 @@ pub mod tiles;
 pub mod titles;
 mod until;
 mod update;
+mod version;
 mod view;
 
 pub use comparing::{
@@ -126,17 +130,12 @@ pub use update::finder::{Find, Found, found};
 pub use update::network::NetworkMsg;
 pub use update::network::{badge_of, tap_loses};
 pub use update::view_changes::ViewMsg;
+pub use version::FORMAT;
 pub use view::{Axis, Selection, Sight, View, ViewAs};
 
 /// The UI strings of this package, which `say!` looks up.
 pub const WORDS: lightcone_words::Catalogue = lightcone_words::catalogue!(include_str!("words.txt"));
 use lightcone_words::translated as plain_text;
-
-/// The version of the engine's rules and of the trace encoding, written into links and exported runs. A link
-/// with an older version opens with a warning, and one with a newer version is rejected.
-///
-/// The version is not incremented when a single scene changes, because the trace hash in a link detects that.
-pub const FORMAT: u16 = 1;
 
 /// The compiled-in UI strings of `lightcone-web`. They are defined here because the native library needs them
 /// too, and that package is empty in native builds.

@@ -13,8 +13,8 @@ use lightcone_course::lesson::syllabus::{self, ModuleMarker, Recap};
 use lightcone_course::scenes::shop::Dare;
 use lightcone_words::say;
 
-use crate::hand_in::evidence::SHOWN;
-use crate::hand_in::records::RecordedTask;
+use crate::hand_in::format::evidence::kinds::SHOWN;
+use crate::hand_in::format::recorded_task::RecordedTask;
 use crate::play::Dares;
 use crate::practice::entry_points::PUZZLES;
 use crate::route::{Form, LessonRoute, OwnLessons, PlayRoute, Route};

@@ -3,6 +3,8 @@
 //! It is not stored in links or saved sessions, and changing it does not affect playback. By contrast, a
 //! [`crate::Dialog`] pauses the run, and only one can be open at a time.
 
+use std::collections::BTreeMap;
+
 /// A tab of the Lab's side panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tab {
@@ -106,7 +108,7 @@ pub struct PageState {
     pub(crate) rule: crate::lab::rules::panel::state::PanelState,
     pub(crate) instrument: crate::instrument::state::InstrumentState,
     /// Every set of dials that the Lab has fitted to a run, as opposed to those that the user chose.
-    pub(crate) fitted: Vec<crate::lab::fit::Dials>,
+    pub(crate) fitted: Vec<Dials>,
 }
 
 impl PageState {
@@ -191,6 +193,9 @@ impl PageState {
 const fn bit(panel: Panel) -> u32 {
     1 << panel as u32
 }
+
+/// Values of one fault's dials, keyed by `fault.dial`.
+pub(crate) type Dials = BTreeMap<String, i64>;
 
 #[cfg(test)]
 mod tests {

@@ -95,6 +95,10 @@ impl Pace {
     }
 }
 
+/// Number of engine steps that are recomputed immediately after a settings change, which takes about 10 ms.
+/// The rest of a longer run is spread over the following ticks.
+pub(crate) const MAX_SYNC_TURNS: u32 = 4_096;
+
 #[cfg(test)]
 mod tests {
     use super::*;

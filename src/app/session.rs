@@ -3,7 +3,7 @@
 //! Every method that moves the recording also updates the causal order, the history and the claim verdicts.
 
 mod change;
-mod revision;
+pub(crate) mod revision;
 pub(crate) mod schedule;
 mod selection;
 

@@ -137,3 +137,6 @@ pub(crate) fn view_of(scene: &'static Scene) -> View {
     let lanes = scene.lanes.iter().filter_map(|name| scene.node_named(name)).collect();
     View::first(scene, lanes)
 }
+
+/// Default width of an exported figure, in pixels. It fits a slide with margins.
+pub const WIDTH: f64 = 1_200.0;

@@ -9,7 +9,9 @@ pub(crate) mod numerals;
 pub(crate) mod pasted_html;
 pub mod problems;
 pub(crate) mod puzzles;
+pub(crate) mod recorded_task;
 pub mod records;
 mod scorm_packing;
+pub(crate) mod task;
 
-use super::{HandIn, Program};
+use super::HandIn;

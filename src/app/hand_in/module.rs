@@ -6,10 +6,11 @@
 
 use lightcone_course::lesson::syllabus::ModuleMarker;
 
-use super::evidence::SOLVED;
+use super::format::evidence::kinds::SOLVED;
+use super::format::recorded_task::RecordedTask;
 use super::module_report::Score;
 use super::points::Tasks;
-use super::records::{self, RecordState, RecordedTask, Records};
+use super::records::{self, RecordState, Records};
 use super::weights::Components;
 use super::{HandIn, Outcome, problems};
 use crate::next::{PathItem, path};

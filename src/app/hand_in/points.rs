@@ -5,11 +5,13 @@
 
 use lightcone_course::lesson::{Lesson, StepIds};
 
+use super::Outcome;
 use super::editions::{self, Edition};
-use super::evidence::{self, ANSWER, OTHER, RUN, SHOWN, SOLVED};
+use super::evidence;
+use super::format::evidence::kinds::{ANSWER, OTHER, RUN, SHOWN, SOLVED};
+use super::format::task::Task;
 use super::module::{ModuleTask, TaskState};
 use super::module_report::Score;
-use super::{Outcome, Task};
 use crate::Progress;
 use crate::lesson::plain;
 

@@ -6,7 +6,8 @@ use lightcone_words::say;
 
 use super::undo::{ChangeKind, is_at_end, run_to_end};
 use super::{effect, protocol, scenario};
-use crate::screen::{self, HandButton};
+use crate::lesson::hand_actions::HandButton;
+use crate::screen;
 use crate::session::Session;
 use crate::{Model, Msg};
 

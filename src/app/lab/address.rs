@@ -12,8 +12,8 @@ use super::rules::{panel, predict};
 use super::undo::ChangeKind;
 use super::{protocol, scenario};
 use crate::hand_in::TaskRun;
-use crate::instrument::InstrumentMsg;
 use crate::link::{MAX_LENGTH, NO_HASH};
+use crate::msg::view::InstrumentMsg;
 use crate::route::{ProtocolRoute, ProtocolRun, ProtocolView, RuleMode, clean_title};
 use crate::{FORMAT, Link, Model, Msg, Pace, Panel};
 

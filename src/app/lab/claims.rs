@@ -3,7 +3,7 @@
 use lightcone_course::scenes::{Finding, Verdict, harms};
 use lightcone_words::{say, translate};
 
-use crate::screen::Caption;
+use crate::queries::Caption;
 use crate::session::after_turn;
 use crate::subject::Subject;
 use crate::{Model, Msg, Pace, PageMsg, Selection, ViewAs, titles};

@@ -2,7 +2,8 @@
 
 use lightcone_words::say;
 
-use crate::screen::{self, Choices};
+use crate::queries::controls::Choices;
+use crate::screen;
 use crate::{Model, Msg, Panel, ViewMsg};
 
 const STAMPS: &str = "stamps";

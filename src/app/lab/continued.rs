@@ -11,7 +11,8 @@ use lightcone_engine::sim::EventKind;
 
 use self::state::{Continued, Origin};
 use crate::picture::cast;
-use crate::screen::{self, Caption};
+use crate::queries::Caption;
+use crate::screen;
 use crate::subject::Subject;
 use crate::{Model, Pace, Phase, Selection, ViewAs};
 

@@ -9,7 +9,7 @@ mod card;
 mod excerpt;
 mod gesture;
 mod inquiry;
-mod picture;
+pub(crate) mod picture;
 mod sentences;
 pub(crate) mod state;
 
@@ -24,15 +24,17 @@ use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Settings;
 use lightcone_faults::ids::SECURE;
 
-pub use self::caption::{Caption, CaptionTarget, caption};
+pub use self::caption::caption;
 pub use self::card::{Card, card};
 pub use self::gesture::{Input, Key, cursor_descriptions, input};
 pub use self::inquiry::answer;
 pub use self::picture::{picture, poster};
+pub use self::sentences::{Caption, CaptionTarget};
 use self::state::{AnalysedRun, Gesture, LastAction};
 pub use self::state::{Answer, Inquiry};
 use super::undo::{self, ChangeKind};
-use crate::hand_in::records::{self, RecordedTask};
+use crate::hand_in::format::recorded_task::RecordedTask;
+use crate::hand_in::records;
 use crate::subject::Subject;
 use crate::{Model, Msg, Pace, Panel, Selection};
 

@@ -9,7 +9,8 @@ use lightcone_words::{say, translate};
 
 use super::{fit, protocol};
 use crate::Model;
-use crate::screen::{self, Choices};
+use crate::queries::controls::Choices;
+use crate::screen;
 use crate::session::Change;
 
 /// The shortest timeout, for a run whose messages take no time.

@@ -8,7 +8,7 @@ use lightcone_engine::base::EventId;
 use lightcone_words::say;
 
 use super::drawing;
-use super::protocol::projection::Projection;
+use super::protocol::state::Projection;
 use crate::{Model, Msg, Selection, screen};
 
 /// Returns the dots on which cones and timestamps are based, or `None` if they count every event. Runs that

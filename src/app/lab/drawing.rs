@@ -6,7 +6,8 @@ pub mod answers;
 pub mod assumptions;
 pub(crate) mod illustration;
 pub mod review;
-mod sentences;
+pub(crate) mod sentences;
+mod state;
 
 use std::sync::Arc;
 
@@ -22,21 +23,19 @@ use lightcone_words::say;
 
 use self::sentences::Narrator;
 pub use self::sentences::Sentence;
+pub(crate) use self::state::comparison;
+pub use self::state::current;
 use super::effect::impact::impacts;
 use super::undo::ChangeKind;
 use super::{effect, fit, protocol};
 use crate::editor::Stamps;
 use crate::link::NO_HASH;
-use crate::screen::Caption;
-use crate::{Link, Model, Msg, Selection, ViewAs, screen};
+use crate::presenter::Presenter;
+use crate::queries::Caption;
+use crate::{Link, Model, Msg, Selection, ViewAs};
 
 /// The number of seeds that *Another outcome* tries with one choice of fault settings.
 const SEEDS: u64 = 32;
-
-/// Returns the drawing that is open in the Lab, if any.
-pub fn current(model: &Model) -> Option<&Arc<Plan>> {
-    protocol::current(model)?.run.spec.drawing().filter(|_| model.log.is_none())
-}
 
 /// Returns the text with which Draw shows the open drawing. For an imported diagram, that is its original text
 /// with the chosen branches.
@@ -97,7 +96,7 @@ fn run_plan(model: &mut Model, plan: Plan) -> Result<(), String> {
     }
     model.undo.clear();
     model.effect = None;
-    model.status = screen::caption(model).text;
+    model.status = model.caption_text();
     if !enabled_faults(&run).is_empty() {
         model.status = say!("drawing.kept").to_owned();
         effect::record_status(model);
@@ -133,11 +132,6 @@ pub(super) fn open_address(model: &mut Model, link: &Link) -> bool {
         open_plan(model, plan);
     }
     true
-}
-
-/// Compares the run up to the moment on screen with the open drawing, if any.
-pub(crate) fn comparison(model: &Model) -> Option<Comparison<'_>> {
-    current(model).map(|_| drawing::compare_trace(model.session.spec(), model.engine().trace()))
 }
 
 /// Describes how the run so far differs from the open drawing, in at most three sentences. There are none

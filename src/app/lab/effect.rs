@@ -3,6 +3,7 @@
 mod baseline;
 mod consequence;
 mod defence;
+pub(crate) mod ending;
 pub(super) mod impact;
 pub(super) mod owner;
 pub(crate) mod state;
@@ -23,7 +24,8 @@ use self::story::Story;
 use super::kind::Features;
 use super::undo::is_at_end;
 use super::{dots, drawing, fit, protocol, settings};
-use crate::screen::{self, ClaimRow};
+use crate::queries::controls::ClaimRow;
+use crate::screen;
 use crate::{Model, Msg, Selection, ViewAs, session, titles};
 
 /// Records the current status message as the description of the last change.

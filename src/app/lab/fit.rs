@@ -10,10 +10,11 @@ pub(super) mod trial;
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::sim::{FaultKind, Position};
 
-pub(crate) use self::candidates::{DAY, Dials};
+pub(crate) use self::candidates::DAY;
 use self::trial::Bench;
 use super::{defence, protocol};
 use crate::link::former_defaults::STALE_EXPIRY;
+use crate::page_state::Dials;
 use crate::session::Change;
 use crate::subject::Subject;
 use crate::{Model, Msg};

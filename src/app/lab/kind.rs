@@ -12,7 +12,7 @@ use lightcone_engine::sim::Act;
 use lightcone_words::translate;
 
 use super::{actions, claims, debris, drawing, loaded, protocol};
-use crate::screen::Caption;
+use crate::queries::Caption;
 use crate::session::schedule::Schedule;
 use crate::{Model, Msg, protocol_task};
 
@@ -206,5 +206,12 @@ pub(crate) fn outcome(model: &Model) -> Option<Caption> {
             );
             Some(caption)
         }
+    }
+}
+
+impl Model {
+    /// Returns whether the page uses the lesson layout instead of the Lab layout.
+    pub fn is_guided(&self) -> bool {
+        self.guide().is_shown || self.page.is_embedded() && !self.features().is_task
     }
 }

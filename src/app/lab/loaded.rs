@@ -9,7 +9,8 @@ use std::cell::Cell;
 use lightcone_engine::base::{EventId, MessageId};
 
 use super::effect;
-use super::rules::predict::{Question, questions};
+use super::rules::predict::questions;
+use super::rules::predict::state::Question;
 use super::rules::{self, Explanation};
 use crate::{Model, protocol_task};
 

@@ -5,7 +5,8 @@ use lightcone_engine::sim::Act;
 use lightcone_words::say;
 
 use super::actions;
-use super::protocol::edits::{self, Edit, Offer, When};
+use super::protocol::edit::{Edit, When};
+use super::protocol::edits::{self, Offer};
 use crate::{Model, titles};
 
 /// Maximum number of lanes offered for partitioning.

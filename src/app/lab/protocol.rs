@@ -4,14 +4,15 @@
 //! changes neither a lesson's run nor the user's program.
 
 mod controls;
+pub(crate) mod edit;
 pub mod edits;
 pub(crate) mod projection;
 mod report;
 mod routine;
+pub(crate) mod state;
 mod timeline;
 mod verdict;
 
-use std::cell::RefCell;
 use std::sync::Arc;
 
 pub(crate) use lightcone_course::protocols::record_until;
@@ -25,7 +26,8 @@ use lightcone_words::say;
 pub(crate) use self::controls::{
     apply, intercept, play_from_first_action, play_on_to, play_to, show_verdict, stop_after,
 };
-use self::projection::Projection;
+pub(crate) use self::state::OpenProtocol;
+pub use self::state::current;
 use self::timeline::Timeline;
 pub(crate) use self::verdict::{failure, reported_event, reported_violation, shows_verdict};
 pub use self::verdict::{is_at_stop, is_at_verdict};
@@ -33,11 +35,11 @@ use super::rules::predict;
 use super::undo::ChangeKind;
 use super::{drawing, effect, loaded, pacing, scenario};
 use crate::lesson::tidying;
-use crate::screen::Caption;
-use crate::session::Revision;
+use crate::presenter::Presenter;
+use crate::queries::Caption;
 use crate::session::schedule::{Schedule, Source};
 use crate::view::view_of;
-use crate::{LessonMsg, Link, Model, Msg, Pace, Panel, Selection, View, ViewAs, restore, screen};
+use crate::{LessonMsg, Link, Model, Msg, Pace, Panel, Selection, View, ViewAs, restore};
 
 /// The prefix of a protocol's key among the saved sessions. No scene ID contains a slash.
 pub const KEY_PREFIX: &str = "home/";
@@ -45,52 +47,6 @@ pub const KEY_PREFIX: &str = "home/";
 /// The time by which a scenario's end follows its last turn. If that turn is a key event, *Step* thus shows its
 /// caption first, and then the verdict.
 const SCENARIO_MARGIN: Duration = Duration(1);
-
-/// The state of the open protocol.
-pub(crate) struct OpenProtocol {
-    protocol: Arc<Protocol>,
-    /// The timeline of the run that was displayed last.
-    timeline: RefCell<Option<(Revision, Arc<Timeline>)>>,
-    /// The visible events of the run that was displayed last.
-    projection: RefCell<Option<Projection>>,
-    /// The handler calls of the run that was explained last, or `None` if its replay differed.
-    pub(super) replay: RefCell<Option<(Revision, Option<Arc<super::rules::Replay>>)>>,
-    /// The real time that playback takes from one visible step to the next.
-    interval: Duration,
-    /// The turn at which playback pauses, or `None` if it continues to the end.
-    pause_at: Option<u64>,
-    /// The real time for which playback still waits at a key event, so that its caption can be read.
-    hold: Duration,
-    /// The drawing from which the open one was made by changing its answers, if it was.
-    pub(super) before_answer: Option<Arc<Plan>>,
-    pub(super) baselines: effect::state::Baselines,
-    pub(super) predict: predict::State,
-    /// The lesson step's task that the run belongs to, if any.
-    pub(crate) task: Option<crate::protocol_task::OpenTask>,
-}
-
-impl OpenProtocol {
-    fn new(protocol: Arc<Protocol>) -> Self {
-        Self {
-            protocol,
-            timeline: RefCell::default(),
-            projection: RefCell::default(),
-            replay: RefCell::default(),
-            interval: controls::MAX_INTERVAL,
-            pause_at: None,
-            hold: Duration::ZERO,
-            before_answer: None,
-            baselines: effect::state::Baselines::default(),
-            predict: predict::State::default(),
-            task: None,
-        }
-    }
-}
-
-/// Returns the open protocol, if any.
-pub fn current(model: &Model) -> Option<&Arc<Protocol>> {
-    model.protocol.as_ref().map(|open| &open.protocol)
-}
 
 /// Returns the actions on the open protocol's run, if any, each tied to its event.
 pub(crate) fn schedule(model: &Model) -> Option<Schedule> {
@@ -154,7 +110,7 @@ pub(crate) fn healthy(protocol: Arc<Protocol>) -> Model {
     let mut model = Model::of(protocol.run.spec.clone(), first_view(&protocol));
     model.protocol = Some(OpenProtocol::new(protocol));
     show_outcome(&mut model);
-    model.status = screen::caption(&model).text;
+    model.status = model.caption_text();
     model
 }
 

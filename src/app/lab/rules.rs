@@ -4,7 +4,7 @@ pub mod defence;
 mod explanation;
 pub mod panel;
 pub mod predict;
-mod replay;
+pub(crate) mod replay;
 
 use std::sync::Arc;
 

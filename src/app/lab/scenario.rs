@@ -10,7 +10,7 @@ use lightcone_words::{say, translate};
 
 use super::undo::ChangeKind;
 use super::{effect, protocol};
-use crate::instrument::InstrumentMsg;
+use crate::msg::view::InstrumentMsg;
 use crate::{Model, Msg, Selection};
 
 /// Lists the scenarios of the open protocol.

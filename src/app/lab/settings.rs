@@ -8,7 +8,8 @@ use lightcone_faults::ids::LATENCY;
 use lightcone_words::{say, translate};
 
 use super::protocol;
-use crate::screen::{self, Assumption, Choices};
+use crate::queries::controls::{Assumption, Choices};
+use crate::screen;
 use crate::{Model, titles};
 
 /// Returns the current protocol's settings.

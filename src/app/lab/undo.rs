@@ -9,8 +9,8 @@ use lightcone_words::say;
 pub(crate) use self::state::ChangeKind;
 use self::state::UndoEntry;
 use super::protocol;
+use crate::playback::MAX_SYNC_TURNS;
 use crate::session::StableSelection;
-use crate::update::rerun::MAX_SYNC_TURNS;
 use crate::{Model, Msg, Pace, Until};
 
 /// Maximum number of changes that can be undone.

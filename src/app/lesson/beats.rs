@@ -8,32 +8,16 @@ use lightcone_course::lesson::{ShownRun, Until};
 use lightcone_engine::base::{Duration, TrueTime};
 
 use super::frame;
-use super::kinds::{Entry, Kind};
+use super::kinds::kind::{Entry, Kind};
 use super::state::display::Camera;
 pub use super::state::display::Sentence;
-use super::{LessonMsg, Phase, Stop, pacing};
+use super::{Phase, Stop, pacing};
+pub use crate::msg::lesson::BeatMsg;
+use crate::msg::lesson::LessonMsg;
 use crate::{Model, Msg, Pace};
 
 /// Minimum and maximum duration of one introductory animation (beat) of a lesson step.
 const LENGTH: (Duration, Duration) = (Duration::millis(1_500), Duration::secs(4));
-
-/// A message that navigates the beats (introductory animations) of a step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BeatMsg {
-    /// Makes each lesson step start with its introductory animations (beats). They are off by default,
-    /// because code that drives the model expects a step to start at its task.
-    Enable,
-    /// Plays the introductory animation (beat) with this zero-based index.
-    Go(usize),
-    /// Plays the next introductory animation (beat). After the last one, shows the lesson step's task. If a
-    /// part of the current caption is still held back, skips to the end of the current animation instead.
-    Next,
-    /// Plays the previous introductory animation (beat). If there is none, returns to the previous lesson
-    /// step.
-    Back,
-    /// Skips the remaining introductory animations (beats) and shows the lesson step's task.
-    Skip,
-}
 
 /// The view-model of a beat, one of a step's introductory animations.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -5,23 +5,13 @@ use lightcone_analysis::history::Level;
 use lightcone_course::lesson::Until;
 use lightcone_course::scenes::board::{self, Board};
 use lightcone_course::scenes::{Claim, RunSpec};
-use lightcone_engine::base::{Duration, Seed, TrueTime};
+use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_words::translate;
 
 use super::Stop;
+use crate::msg::lesson::CellRun;
 use crate::view::{Selection, ViewAs};
 use crate::{Model, Pace, screen};
-
-/// Identifies a run by its seed and its cell in a lesson's table that compares simulation settings.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct CellRun {
-    /// The cell's row.
-    pub row: usize,
-    /// The cell's column.
-    pub column: usize,
-    /// The random seed, or `None` for the scene's default.
-    pub seed: Option<Seed>,
-}
 
 /// Returns the settings table of the current step or of its summary, if any.
 pub(crate) fn present_board(model: &Model) -> Option<&'static Board> {

@@ -7,8 +7,9 @@ use lightcone_engine::sim::{Position, Settings, Tape};
 use lightcone_words::say;
 
 use super::state::Interrupted;
-use super::{LessonMsg, Phase, Stop, Told};
+use super::{Phase, Stop, Told};
 use crate::debugger::state::Debugger;
+use crate::msg::lesson::LessonMsg;
 use crate::subject::Subject;
 use crate::view::{Axis, Selection};
 use crate::{Counterexample, Model, Msg, Pace, screen, titles};

@@ -9,7 +9,8 @@ use super::state::display::Drag;
 use super::{Phase, Progress};
 use crate::Model;
 use crate::hand_in::Best;
-use crate::hand_in::evidence::{self, ANSWER, OTHER, RUN, SHOWN, SOLVED};
+use crate::hand_in::evidence;
+use crate::hand_in::format::evidence::kinds::{ANSWER, OTHER, RUN, SHOWN, SOLVED};
 
 /// Returns whether a task's `new` completion record should overwrite the `recorded` one. A record that the
 /// solution was revealed is never overwritten.

@@ -3,7 +3,7 @@
 
 use lightcone_course::lesson::{CLAIM, FOLD};
 
-use super::screen::guided::StepView;
+use super::step_view::StepView;
 use super::{plain, sentences};
 use crate::Model;
 

@@ -10,58 +10,16 @@ use lightcone_course::lesson::{Along, Lesson, ShownRun, Task};
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 
-use super::beats::{self, BeatMsg};
+use super::beats;
 use super::frame::{self, REVEAL_DURATION};
-use super::kinds::Entry;
-use super::{CellRun, Guide, Phase, Progress, Stop, pacing, tidying};
+use super::kinds::kind::Entry;
+use super::{Phase, Progress, Stop, pacing, tidying};
 use crate::lab::continued;
+use crate::msg::lesson::LessonMsg;
 use crate::view::{Axis, Selection, Sight, ViewAs};
 use crate::{Dialog, Link, Model, Pace, Panel};
 
-/// A learner's action in a lesson.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LessonMsg {
-    /// Shows the lesson if `true`, or the Lab if `false`.
-    Show(bool),
-    /// Enables or disables reduced motion, which skips animations.
-    Calm(bool),
-    /// Goes to the step with this zero-based index.
-    Step(usize),
-    /// Selects the answer with this index.
-    Choose(usize),
-    /// Submits the selected answer, or runs the step's task.
-    Commit,
-    /// Answers the question by picking this event in the diagram.
-    Pick(EventId),
-    /// Replays the current step.
-    Again,
-    /// Shows the run for a cell of the step's settings table.
-    Cell(CellRun),
-    /// Goes to the sentence with this zero-based index in a counterexample's narration.
-    Sentence(usize),
-    /// Seeks to this time, which the user has pointed at in the chart.
-    Look(TrueTime),
-    /// In lecture mode, reveals the step's answer without choosing one, or goes to the next step if it is
-    /// already answered.
-    Advance,
-    /// Goes to the sentence with this zero-based index in the full narration of a program's run.
-    Story(usize),
-    /// Goes to the step with this zero-based index, and restores the state in which the learner left it.
-    Visit(usize),
-    /// Navigates the beats, the animations that introduce a step.
-    Beat(BeatMsg),
-    /// Replaces a wrong answer with the correct one, and plays the correct answer's run if it differs.
-    Correct,
-    /// Skips the rest of the playback that follows a wrong answer, and records the correct answer instead.
-    SkipWrong,
-}
-
 impl Model {
-    /// Returns the learner's state in the current lesson.
-    pub fn guide(&self) -> &Guide {
-        self.lesson.guide()
-    }
-
     /// Restores the progress saved during earlier visits.
     pub fn remember(&mut self, progress: Progress) {
         self.lesson.remember(progress);

@@ -1,6 +1,7 @@
 //! Chooses a step's frame (the visible time window of its run) and controls playback within it.
 
-mod camera;
+pub(crate) mod aids;
+pub(crate) mod camera;
 
 use lightcone_course::lesson::{Along, ShownRun, Task};
 use lightcone_course::scenes::{RunSpec, by_hand, plots};
@@ -8,7 +9,7 @@ use lightcone_diagram::{is_left_out, is_of_conversation};
 use lightcone_engine::base::{Duration, EventId, TrueTime};
 use lightcone_engine::sim::{Act, Ended, Position, Recording, Trace};
 
-pub(crate) use self::camera::{has_time_axis, reserved_lanes};
+pub(crate) use self::camera::reserved_lanes;
 use super::plan::Plan;
 use super::plan::Playing;
 use super::state::kind::ByHand;

@@ -10,8 +10,8 @@ use lightcone_words::say;
 use super::frame::{self, REVEAL_DURATION};
 use super::hidden_facts::{HidingPicture, restore_picture};
 use super::{Phase, Stop};
-use crate::comparing::Comparing;
-use crate::hand_in::evidence::SHOWN;
+use crate::hand_in::format::evidence::kinds::SHOWN;
+use crate::msg::view::Comparing;
 use crate::subject::Subject;
 use crate::{LessonMsg, Model, Msg, Pace, Panel, Selection, screen};
 
@@ -235,4 +235,12 @@ fn return_to(model: &mut Model, stop: Stop) {
 fn ask_for_answer(model: &mut Model) {
     model.caveat = say!("first-try.answer-first").to_owned();
     model.status.clone_from(&model.caveat);
+}
+
+impl Model {
+    /// Returns whether a lesson step is shown and not yet answered.
+    pub fn is_asking(&self) -> bool {
+        let is_open = self.guide().is_shown && self.guide().phase != Phase::Answered;
+        is_open && !self.guide().is_in_beats() && Subject::of(self).has_steps() && !self.shows_search_result()
+    }
 }

@@ -19,7 +19,7 @@ pub use self::listing::PrintedLine;
 pub use self::print::Print;
 pub use self::puzzle::{healthy_picture, won_picture};
 use self::wording::without_gestures;
-use super::beats::BeatMsg;
+use crate::msg::lesson::BeatMsg;
 use crate::picture::{PictureCache, PictureKind};
 use crate::{LessonMsg, Model, Msg, Told, log_figure, screen};
 

@@ -7,34 +7,24 @@
 mod flow;
 mod guard;
 mod panel;
+mod state;
 
 use std::sync::Arc;
 
 use lightcone_course::lesson::Lesson;
-use lightcone_course::protocols::task::{FaultKind, ProtocolTask, Role};
+use lightcone_course::protocols::task::{FaultKind, ProtocolTask};
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::sim::Act;
 use lightcone_words::say;
 
 pub use self::flow::{resume, resume_view, save, save_view};
-pub use self::panel::{ActionRow, Attempt, Brief, Standing, attempt, brief};
-use super::kinds::{Entry, Kind};
+pub use self::panel::{Brief, attempt, brief};
+pub use self::state::{ActionRow, Attempt, Standing};
+pub(crate) use self::state::{OpenTask, open};
+use super::kinds::kind::{Entry, Kind};
 use crate::lab::loaded;
-use crate::lab::protocol::edits::Edit;
+use crate::lab::protocol::edit::Edit;
 use crate::{Model, Msg, task_link};
-
-/// The state of the open task.
-pub(crate) struct OpenTask {
-    task: Arc<ProtocolTask>,
-    /// The session that was open before, which is saved instead of the task's.
-    pub(crate) earlier_session: String,
-    /// The latest run that kept to the task's rules.
-    run: RunSpec,
-    /// The role of each action of `run`.
-    roles: Vec<Role>,
-    /// The description of `run`, as it is once playback has stopped.
-    attempt: Attempt,
-}
 
 /// The functions that implement a task.
 #[derive(Clone, Copy)]
@@ -73,10 +63,6 @@ impl Kind for Step {
     fn run_changed(&self, model: &mut Model) {
         judge(model);
     }
-}
-
-pub(crate) fn open(model: &Model) -> Option<&OpenTask> {
-    model.protocol.as_ref()?.task.as_ref()
 }
 
 /// Returns the open task, if any.

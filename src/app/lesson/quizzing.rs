@@ -4,21 +4,11 @@ use lightcone_analysis::quiz::{Kind, Question};
 use lightcone_engine::base::EventId;
 use lightcone_words::say;
 
+use crate::msg::lesson::Quizzing;
 use crate::{Model, screen};
 
 /// The kinds of question asked when the lesson specifies none.
 const DEFAULT_KINDS: [Kind; 5] = [Kind::Relation, Kind::Number, Kind::Cut, Kind::Relation, Kind::Relation];
-
-/// A message that starts, answers or ends a quiz.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Quizzing {
-    /// Starts a quiz about these events, or asks its next question.
-    Ask(Vec<EventId>),
-    /// Gives the answer with this zero-based index.
-    Answer(usize),
-    /// Ends the quiz.
-    End,
-}
 
 impl Model {
     /// Returns the kinds of question to ask: those that the current step lists, or else the defaults when in

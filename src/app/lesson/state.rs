@@ -6,7 +6,7 @@ pub(super) mod display;
 mod flashback;
 mod interrupted;
 pub(super) mod kind;
-mod picture;
+pub(crate) mod picture;
 mod prediction;
 mod present;
 mod quiz;

@@ -11,10 +11,8 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Ended, Engine};
 
 use crate::picture::{PictureCache, with_run};
+pub use crate::view::WIDTH;
 use crate::{Model, Phase, View};
-
-/// Default width of an exported figure, in pixels. It fits a slide with margins.
-pub const WIDTH: f64 = 1_200.0;
 
 /// Total space above and below a figure's lanes, in pixels.
 pub(super) const MARGINS: f64 = 100.0;

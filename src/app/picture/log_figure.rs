@@ -12,11 +12,11 @@ use lightcone_diagram::{Axis, Picture, Selection, Source, Theme, Window, svg};
 use lightcone_engine::base::EventId;
 use lightcone_engine::clocks::ClockEntry;
 use lightcone_engine::sim::Trace;
-use lightcone_formats::LOG_STEP;
 use lightcone_formats::notation::READING;
 use lightcone_words::controls::printable;
 use lightcone_words::say;
 
+pub use crate::imported_log::axis_of_log;
 use crate::picture::export::{fit_lanes, fit_written_labels, grown, omissions};
 use crate::picture::{Interactive, with_trace};
 use crate::{figure, titles};
@@ -262,18 +262,4 @@ pub fn text(trace: &Trace, axis: Axis) -> String {
         }
     }
     lines
-}
-
-/// Number of events inspected to decide whether a log has meaningful times.
-const EVENTS_TRIED: usize = 64;
-
-/// Chooses the diagram axis for an imported log or figure. Uses time if the events have meaningful times.
-/// Uses causal order if the times are synthetic, with each event one fixed step after its latest cause.
-pub fn axis_of_log(trace: &Trace) -> Axis {
-    let is_behind_cause = |event| {
-        let last = trace.causes(event).map(|cause| trace.at(cause).0).max();
-        trace.at(event).0 == last.map_or(0, |last| last + LOG_STEP)
-    };
-    let has_times = trace.states_walls() || !trace.events().take(EVENTS_TRIED).all(is_behind_cause);
-    if has_times { Axis::TrueTime } else { Axis::Causal }
 }

@@ -9,12 +9,11 @@ use lightcone_engine::sim::{Engine, Settings, Tape, Trace, Widget};
 
 use super::cast;
 use crate::lab::{camera, continued};
+use crate::lesson::frame::camera::MAX_PREVIEWED;
 use crate::session::Revision;
 use crate::subject::Subject;
 use crate::{Axis, Model, Panel, Phase};
 
-/// Maximum number of events simulated ahead for layout. A longer run is drawn with a linear time axis.
-pub(crate) const MAX_PREVIEWED: usize = 4_000;
 /// Maximum number of attempts to fit a non-linear (stretched) time axis to the start of a long run. Each
 /// attempt uses half as many events as the previous one.
 const MAX_HALVINGS: usize = 5;
@@ -34,20 +33,6 @@ impl Model {
     /// Returns the role that the open protocol gives the node with the ID `node`, if any.
     pub(crate) fn role_in_protocol(&self, node: &str) -> Option<&'static str> {
         crate::lab::protocol::current(self)?.lanes.role(node)
-    }
-
-    pub(crate) fn picked_rows(&self) -> &[(String, Vec<String>)] {
-        if let Some(picture) = self.run_kind().picture() {
-            return &picture.cards;
-        }
-        match self.guide().picture().filter(|it| continued::pictures_step(self) && !it.cards.is_empty()) {
-            Some(picture) => &picture.cards,
-            None => match self.counterexample() {
-                Some(found) => &found.rows,
-                None if Subject::of(self).own_program().is_some() => self.session.card_rows(),
-                None => &[],
-            },
-        }
     }
 }
 
@@ -107,7 +92,7 @@ pub struct StagingCache {
     /// a time at which that node's flame counter increased.
     flames: Option<(Revision, Vec<(NodeId, TrueTime)>)>,
     /// Each card's rows as last shown, as (label, widget, time of the last change).
-    rows: Vec<Vec<(String, Widget, Option<TrueTime>)>>,
+    pub(crate) rows: Vec<Vec<(String, Widget, Option<TrueTime>)>>,
     shown: TrueTime,
     /// Cached cards for a time in the past, with their run and cache key.
     earlier: Option<(Revision, CardsKey, Vec<CardView>)>,

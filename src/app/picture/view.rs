@@ -10,6 +10,7 @@ use lightcone_engine::sim::{Act, Action};
 
 use crate::figure::{MAX_GAP, broken};
 use crate::lab::{camera, claims, continued};
+use crate::sandbox::program::hides_line_numbers;
 use crate::subject::Subject;
 use crate::{Axis, Model, Phase, Selection, ViewAs, screen};
 
@@ -184,12 +185,6 @@ impl Model {
         });
         self.guide().level.or_else(|| broken.into_iter().next()).unwrap_or(Level::Linearizable)
     }
-
-    /// Returns whether a lesson step is shown and not yet answered.
-    pub fn is_asking(&self) -> bool {
-        let is_open = self.guide().is_shown && self.guide().phase != Phase::Answered;
-        is_open && !self.guide().is_in_beats() && Subject::of(self).has_steps() && !self.shows_search_result()
-    }
 }
 
 /// Hides events that are irrelevant to the step, and keeps the events that it names from being merged with
@@ -208,15 +203,6 @@ fn narrow_to_step(model: &Model, view: &mut diagram::View) {
 /// Returns whether the current step is unanswered, even while the Lab is shown.
 pub(super) fn is_unanswered(model: &Model) -> bool {
     model.is_asking() || !model.guide().is_shown && model.guide().phase != Phase::Answered
-}
-
-/// Returns whether failure messages omit their line number. A step shows only an excerpt of the program,
-/// unless the learner is editing it.
-pub(crate) fn hides_line_numbers(model: &Model) -> bool {
-    model.guide().is_shown && Subject::of(model).has_steps() && model.text_to_mend().is_none()
-        || !model.is_guided() && Subject::of(model).has_steps() && model.workload().is_none()
-        || continued::lanes(model).is_some()
-        || super::cast::is_in_lab(model)
 }
 
 /// Returns a failure mark for each event that the lesson step names in a `harm` directive. Events that have

@@ -6,6 +6,7 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{InFlight, NodeStatus};
 
 use crate::lab::{claims, continued};
+use crate::lesson::kinds::by_hand::timeline::has_landed;
 use crate::subject::Subject;
 use crate::{Model, Pace, Selection, ViewAs, screen, shop_world};
 
@@ -108,11 +109,6 @@ impl Model {
         }
         world
     }
-}
-
-/// Returns whether `packet` reaches its receiver within `ahead` of the last turn.
-pub(crate) fn has_landed(packet: &InFlight, ahead: Duration) -> bool {
-    packet.is_last_hop && packet.held_by.is_none() && packet.remaining < ahead
 }
 
 /// Moves a packet along its link, so that it is animated smoothly between engine steps. `ahead` is the time

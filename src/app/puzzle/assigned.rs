@@ -7,7 +7,7 @@ use lightcone_course::lesson::syllabus::single_puzzles::SinglePuzzle;
 
 use super::marks::{HELPED, Stored};
 use crate::Progress;
-use crate::hand_in::evidence::{RUN, kind};
+use crate::hand_in::format::evidence::kinds::{RUN, kind};
 use crate::hand_in::puzzles;
 use crate::storage_keys::{EVIDENCE, Key, PUZZLE_MOVES, PUZZLE_SOLUTION, PUZZLE_WIN};
 

@@ -3,6 +3,7 @@
 use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_engine::base::TrueTime;
 
+use crate::lab::continued;
 use crate::lesson::tidying;
 use crate::subject::Subject;
 use crate::view::view_of;
@@ -119,4 +120,13 @@ fn header(program: &str) -> impl Iterator<Item = &str> {
     let comments =
         program.lines().map(str::trim).take_while(|line| line.is_empty() || line.starts_with("//"));
     comments.filter(|line| line.contains(':'))
+}
+
+/// Returns whether failure messages omit their line number. A step shows only an excerpt of the program,
+/// unless the learner is editing it.
+pub(crate) fn hides_line_numbers(model: &Model) -> bool {
+    model.guide().is_shown && Subject::of(model).has_steps() && model.text_to_mend().is_none()
+        || !model.is_guided() && Subject::of(model).has_steps() && model.workload().is_none()
+        || continued::lanes(model).is_some()
+        || crate::picture::cast::is_in_lab(model)
 }

@@ -2,11 +2,13 @@
 //! that passed.
 
 use lightcone_course::explore::searcher::survived::{FaultCounts, stormy_run};
-use lightcone_course::scenes::RunSpec;
+use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_engine::sim::{Position, Trace};
 use lightcone_words::say;
 
-use crate::screen::{self, Caption};
+use crate::presenter::Presenter;
+use crate::queries::Caption;
+use crate::screen;
 use crate::subject::Subject;
 use crate::{Model, Pace, Selection, View};
 
@@ -30,7 +32,7 @@ pub fn show(model: &mut Model, searched: &RunSpec, tried: u64) {
     model.session.set_ghost(None);
     model.show_whole_run();
     model.sync_compared_runs();
-    model.status = screen::caption(model).text;
+    model.status = model.caption_text();
 }
 
 /// Returns the learner's own run, position and view, if they have been set aside to show an example of faults
@@ -64,4 +66,17 @@ pub(crate) fn faults(trace: &Trace) -> Option<String> {
     let words: Vec<&str> =
         struck.map(|(count, one, many)| if *count == 1 { *one } else { many.as_str() }).collect();
     (!words.is_empty()).then(|| crate::titles::listed(&words))
+}
+
+/// Returns whether the sandbox's program has passed: its run ended without a failure, it has an assertion,
+/// and none of its tests fails.
+pub fn has_held(model: &Model) -> bool {
+    Subject::of(model).own_program().is_some()
+        && model.workload().is_none()
+        && model.session.is_over()
+        && sandbox::failure(model.engine()).is_none()
+        && {
+            let review = sandbox::Review::of(model.session.spec());
+            !review.lacks_assertion && review.failed_tests.is_empty()
+        }
 }

@@ -5,7 +5,8 @@ use lightcone_words::say;
 
 use super::{restore, save};
 use crate::lab::protocol;
-use crate::{Model, titles};
+use crate::link::NO_HASH;
+use crate::{FORMAT, Link, Model, titles};
 
 /// The key of a protocol's task, under which nothing is saved. No scene ID contains a slash.
 const TASK_KEY: &str = "/task";
@@ -44,6 +45,26 @@ impl Model {
         self.become_another(kept.unwrap_or_else(|| Self::new(scene)));
         if is_kept {
             self.status = say!("update.is-as-you-left", title = titles::scene(self.scene()));
+        }
+    }
+}
+
+impl Model {
+    /// Returns a link to the current run, position and view.
+    pub fn link(&self) -> Link {
+        Link { hash: self.session().trace().hash().short(), ..self.link_unhashed() }
+    }
+
+    /// Returns a link without the trace hash, which takes a pass over the whole trace to compute. The page
+    /// saves one after each message, so that it can offer a link after a crash.
+    pub fn link_unhashed(&self) -> Link {
+        let session = self.session();
+        Link {
+            spec: session.spec(),
+            position: session.position(),
+            view: session.view.clone(),
+            format: FORMAT,
+            hash: NO_HASH.to_owned(),
         }
     }
 }

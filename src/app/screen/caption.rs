@@ -10,26 +10,18 @@ use lightcone_diagram::{Broken, Tone, defended, is_left_out};
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::{say, translate};
 
-use super::{Eyes, chosen_sentence, is_told_of_another_run, sentences, sentences_told, story};
+use super::{Eyes, chosen_sentence, is_told_of_another_run, sentences_told};
 use crate::lab::kind;
 use crate::lab::rules::{self, panel};
 use crate::lab::{camera, claims, continued, dots, scenario};
 use crate::picture::cast;
+use crate::queries::Caption;
+use crate::queries::searches::{sentences, story};
 use crate::subject::Subject;
 use crate::{Model, Panel, Phase, Selection, ViewAs};
 
 /// Maximum number of records searched backwards for the latest visible event or loss.
 const MAX_LOOKED_AT: usize = 2_000;
-
-/// The caption shown above the picture.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Caption {
-    /// The caption's text.
-    pub text: String,
-    /// Whether the caption reports a violated claim.
-    pub is_failure: bool,
-}
 
 /// Returns the caption to show above the picture.
 ///

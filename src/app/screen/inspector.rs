@@ -14,6 +14,7 @@ use super::stamps::{StampRow, stamps};
 use super::words::{event_name, event_sentence, reading, signed_seconds};
 use crate::Model;
 use crate::lab::dots;
+use crate::screen::second::Cause;
 use crate::view::{Selection, ViewAs};
 
 /// The contents of the inspector panel.
@@ -28,17 +29,6 @@ pub enum Inspector {
     Message(Box<MessageView>),
     /// The details of a node.
     Node(Box<NodeView>),
-}
-
-/// A direct cause or effect of the inspected event.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cause {
-    /// The related event.
-    pub event: EventId,
-    /// The related event's display name.
-    pub name: String,
-    /// A description of how this event relates to the inspected one.
-    pub how: String,
 }
 
 /// The details of an event, as shown in the inspector.

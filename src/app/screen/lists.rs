@@ -185,3 +185,14 @@ pub fn branches(model: &Model) -> Vec<BranchRow> {
     }
     rows
 }
+
+/// Lists the visible nodes with their roles, such as `Kourou (ground station), Vega (satellite)`.
+pub fn cast(model: &Model) -> String {
+    let (cards, lanes) = (model.staging().cards, &model.view.lanes);
+    let shown = cards.iter().filter(|card| lanes.is_empty() || lanes.contains(&card.node));
+    let named = shown.map(|card| match card.job {
+        "" => card.name.clone(),
+        job => format!("{} ({})", card.name, lightcone_words::translate(job)),
+    });
+    named.collect::<Vec<_>>().join(", ")
+}

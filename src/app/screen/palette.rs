@@ -7,7 +7,8 @@ use lightcone_engine::base::NodeId;
 use lightcone_faults as faults;
 use lightcone_words::say;
 
-use super::{assumptions, event_name, event_sentence, is_visible, scene_dials};
+use super::{event_name, event_sentence, is_visible, scene_dials};
+use crate::queries::controls::assumptions;
 use crate::subject::Subject;
 use crate::{Model, Msg, Selection, titles};
 

@@ -4,7 +4,6 @@
 use lightcone_course::lesson::ShownRun;
 use lightcone_course::scenes::sandbox;
 
-use crate::subject::Subject;
 use crate::{Model, Selection};
 
 /// The one-based source lines that a lesson step highlights.
@@ -67,19 +66,6 @@ pub fn handler(model: &Model) -> Option<((u32, u32), u32)> {
     };
     let origin = sandbox::origin(model.engine(), Some(event).filter(|it| it.index() < model.trace().len())?)?;
     Some((origin.lines, origin.line.unwrap_or(origin.lines.0)))
-}
-
-/// Returns whether the sandbox's program has passed: its run ended without a failure, it has an assertion,
-/// and none of its tests fails.
-pub fn has_held(model: &Model) -> bool {
-    Subject::of(model).own_program().is_some()
-        && model.workload().is_none()
-        && model.session.is_over()
-        && sandbox::failure(model.engine()).is_none()
-        && {
-            let review = sandbox::Review::of(model.session.spec());
-            !review.lacks_assertion && review.failed_tests.is_empty()
-        }
 }
 
 #[cfg(test)]

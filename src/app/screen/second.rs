@@ -7,7 +7,6 @@ use lightcone_analysis::Relation;
 use lightcone_engine::base::EventId;
 use lightcone_words::say;
 
-use super::inspector::Cause;
 use super::sight::Eyes;
 use super::words::{event_name, event_sentence};
 use crate::Model;
@@ -63,4 +62,15 @@ pub fn second(model: &Model) -> Option<SecondView> {
     let known = chain.into_iter().filter(|step| eyes.see(model, *step));
     let step = |event| Cause { event, name: event_name(model, event), how: event_sentence(model, event) };
     Some(SecondView { event, name: one, relation, says, chain: known.map(step).collect() })
+}
+
+/// A direct cause or effect of the inspected event.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cause {
+    /// The related event.
+    pub event: EventId,
+    /// The related event's display name.
+    pub name: String,
+    /// A description of how this event relates to the inspected one.
+    pub how: String,
 }

@@ -12,7 +12,7 @@ use lightcone_engine::base::{EventId, WallReading};
 use lightcone_engine::clocks::{self, ClockEntry, Guarantee, LamportStamp, VectorStamp};
 use lightcone_words::say;
 
-use super::inspector::Cause;
+use super::second::Cause;
 use super::words::event_name;
 use crate::lab::dots;
 use crate::{Model, titles};

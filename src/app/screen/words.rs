@@ -72,17 +72,6 @@ pub fn event_in_full(model: &Model, event: EventId) -> String {
     format!("{name}: {sentence}; {clock} {stamp}{relation}")
 }
 
-/// Lists the visible nodes with their roles, such as `Kourou (ground station), Vega (satellite)`.
-pub fn cast(model: &Model) -> String {
-    let (cards, lanes) = (model.staging().cards, &model.view.lanes);
-    let shown = cards.iter().filter(|card| lanes.is_empty() || lanes.contains(&card.node));
-    let named = shown.map(|card| match card.job {
-        "" => card.name.clone(),
-        job => format!("{} ({})", card.name, lightcone_words::translate(job)),
-    });
-    named.collect::<Vec<_>>().join(", ")
-}
-
 /// Returns a message's display name: its label, or its sender and receiver if it has none.
 pub fn message_name(model: &Model, message: MessageId) -> String {
     let trace = model.trace();

@@ -12,19 +12,9 @@ use lightcone_words::say;
 
 use self::state::Finder;
 use crate::model::Model;
+pub use crate::msg::view::Find;
 use crate::screen;
 use crate::view::Selection;
-
-/// A command for the event search.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Find {
-    /// Starts a search for this text. See [`Query`] for the syntax.
-    Text(String),
-    /// Selects the next match after the selection, wrapping around at the end.
-    Next,
-    /// Selects the match before the selection, wrapping around at the start.
-    Previous,
-}
 
 /// The status of the event search, for display.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

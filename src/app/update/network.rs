@@ -8,9 +8,10 @@ use lightcone_engine::base::{Duration, EventId, TrueTime};
 use lightcone_engine::sim::{Act, Action, MessageRef, MessageState, Position};
 use lightcone_words::say;
 
-use super::rerun::MAX_SYNC_TURNS;
 use crate::badge::Badge;
 use crate::lab::protocol;
+pub use crate::msg::NetworkMsg;
+use crate::playback::MAX_SYNC_TURNS;
 use crate::session::{Change, message_named};
 use crate::subject::Subject;
 use crate::{Model, Pace, Phase, Selection, ViewAs, screen};
@@ -21,16 +22,6 @@ const MAX_FOLLOWING: usize = 20;
 /// Maximum number of engine steps simulated to find a change's consequences. Also the maximum number of
 /// events in a run that is kept for comparison.
 const MAX_TURNS: usize = 4_000;
-
-/// A learner's intervention on a message in the picture.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum NetworkMsg {
-    /// Drops the message, or restores it if the learner had dropped it.
-    Toggle(MessageRef),
-    /// Sets the total manual delay of the message.
-    Delay(MessageRef, Duration),
-}
 
 impl Model {
     /// Returns whether the learner may act as the network by dropping and delaying messages. This is disabled

@@ -8,13 +8,10 @@ use crate::Model;
 use crate::lab::rules::predict;
 use crate::lab::undo::ChangeKind;
 use crate::lab::{effect, protocol};
+pub(crate) use crate::playback::MAX_SYNC_TURNS;
 use crate::playback::Pace;
 use crate::session::{Change, StableSelection};
 use crate::view::Selection;
-
-/// Number of engine steps that are recomputed immediately after a settings change, which takes about 10 ms.
-/// The rest of a longer run is spread over the following ticks.
-pub(crate) const MAX_SYNC_TURNS: u32 = 4_096;
 
 impl Model {
     /// Returns the trace and causal order of the previous run, which is drawn faintly behind the current one

@@ -5,58 +5,15 @@
 
 use lightcone_analysis::Frontier;
 use lightcone_diagram::{groups_by_name, overlays};
-use lightcone_engine::base::{EventId, NodeId};
+use lightcone_engine::base::NodeId;
 use lightcone_words::{say, translate};
 
-use crate::comparing::Comparing;
 use crate::model::Model;
+use crate::msg::Msg;
+use crate::msg::view::Comparing;
+pub use crate::msg::view::ViewMsg;
 use crate::screen;
-use crate::update::Msg;
 use crate::view::View;
-
-/// A message that changes how a run is displayed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ViewMsg {
-    /// Sets whether periods without events are compressed on the time axis.
-    FoldIdle(bool),
-    /// Makes time run downwards if `true`, or to the right if `false`.
-    Vertical(bool),
-    /// Sets whether consecutive local events are drawn as one block.
-    CollapseLocal(bool),
-    /// Shows only this node and the nodes that it communicates with. `None` removes the filter.
-    TalksWith(Option<NodeId>),
-    /// Sets whether lanes whose names differ only in their digits are grouped.
-    Group(bool),
-    /// Moves a lane down by this many positions, or up if negative.
-    MoveLane(NodeId, i32),
-    /// Turns the overlay with this ID on or off.
-    Overlay(&'static str, bool),
-    /// Compares this event with the selected one. `None` ends the comparison.
-    Second(Option<EventId>),
-    /// Moves the first node's lane (its timeline in the diagram) to the position of the second's. Consecutive
-    /// drags of one lane are undone together.
-    DragLane(NodeId, NodeId),
-    /// Groups two lanes, which are then drawn close together.
-    Join(NodeId, NodeId),
-    /// Removes a lane from its group.
-    Part(NodeId),
-    /// Places a cut at the current position of the run. Such a cut is always consistent.
-    CutNow,
-    /// Places the earliest consistent cut that includes this event.
-    CutAt(EventId),
-    /// Moves the cut along a lane by this many events.
-    MoveCut(NodeId, i32),
-    /// Sets the number of a lane's events that are inside the cut.
-    SetCut(NodeId, u32),
-    /// Extends the cut to the earliest consistent cut that contains it.
-    ExtendCut,
-    /// Removes the cut.
-    NoCut,
-    /// Undoes the last view change.
-    Undo,
-    /// Redoes the most recently undone view change.
-    Redo,
-}
 
 impl Msg {
     /// Returns the affected node, if this message drags a node's lane or moves the cut along that lane.

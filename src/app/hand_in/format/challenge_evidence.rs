@@ -6,7 +6,8 @@
 use lightcone_course::challenge::Score;
 use lightcone_course::lesson::{is_within, keeps_header};
 
-use crate::hand_in::evidence::{self, RUN};
+use super::evidence::kinds::RUN;
+use crate::hand_in::evidence;
 
 const SCORE: &str = "score=";
 const BYTES: &str = "bytes=";

@@ -3,39 +3,23 @@
 //!
 //! A run is stored as its difference from the step's own run, so it cannot select another scene or seed.
 
+pub(crate) mod kinds;
+
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lightcone_course::lesson::retired::Retired;
-use lightcone_course::lesson::{MAX_LENGTH, ShownRun, Task};
+use lightcone_course::lesson::{ShownRun, Task};
 use lightcone_course::protocols::task::GoalState;
 use lightcone_course::scenes::{Evidence, RunSpec};
 use lightcone_engine::sim::{Act, Action, Codec, Tape};
 
+use self::kinds::{ACTS, ANSWER, OTHER, TEXT};
+pub(crate) use self::kinds::{RUN, SHOWN, SOLVED, kind, of_tape, of_text, program};
 use crate::hand_in::Outcome;
 use crate::link::former_defaults::{self, Defaults};
 
-/// The keyword that starts the stored record of a multiple-choice answer. It is followed by the 1-based
-/// number of the choice, as in `answer 2`.
-pub(crate) const ANSWER: &str = "answer";
-/// The keyword that starts the stored record of a run that solved a lesson step. The changed settings and the
-/// learner's actions follow, as in `run reliable=broken thruster.window=1 acts=…`.
-pub(crate) const RUN: &str = "run";
-/// The completion record for a lesson step that was solved by a run too large to store.
-pub(crate) const SOLVED: &str = "solved";
-/// The completion record for a lesson step whose solution was revealed before the learner solved it.
-pub(crate) const SHOWN: &str = "shown";
-/// The completion record for a lesson step that was solved by a change that the step does not offer.
-pub(crate) const OTHER: &str = "other";
-
-const ACTS: &str = "acts";
-const TEXT: &str = "text";
 const HELD: &str = "held";
 const BROKEN: &str = "broken";
-
-/// Returns the first word of a lesson step's completion record, such as `answer` or `run`.
-pub(crate) fn kind(evidence: &str) -> &str {
-    evidence.split_whitespace().next().unwrap_or_default()
-}
 
 /// Parses a completion record such as `answer 2`, and returns the 0-based index of the chosen answer.
 pub(crate) fn choice(evidence: &str) -> Option<usize> {
@@ -64,18 +48,6 @@ pub(crate) fn write(goal: &ShownRun, run: &RunSpec) -> String {
     }
     words.extend(run.program().filter(|text| goal.spec.program() != Some(text)).map(of_text));
     words.join(" ")
-}
-
-/// Encodes actions as an `acts=…` token.
-pub(crate) fn of_tape(tape: &Tape) -> String {
-    let mut bytes = Vec::new();
-    Codec::Compact.encode(&tape.actions(), &mut bytes);
-    format!("{ACTS}={}", URL_SAFE_NO_PAD.encode(bytes))
-}
-
-/// Encodes a program as a compressed `text=…` token.
-pub(crate) fn of_text(text: &str) -> String {
-    format!("{TEXT}={}", URL_SAFE_NO_PAD.encode(miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 9)))
 }
 
 /// A callback that searches for a counterexample to a learner's corrected program, given its source. Returns
@@ -116,13 +88,6 @@ pub(crate) fn outcome(is_solved: Option<bool>) -> Outcome {
         Some(false) => Outcome::Failed,
         None => Outcome::Unverified,
     }
-}
-
-/// Decodes the program source from a lesson step's completion record, if the record contains one.
-pub(crate) fn program(evidence: &str) -> Option<String> {
-    let text = evidence.split_whitespace().find_map(|word| word.strip_prefix(TEXT)?.strip_prefix('='))?;
-    let deflated = URL_SAFE_NO_PAD.decode(text).ok()?;
-    String::from_utf8(miniz_oxide::inflate::decompress_to_vec_with_limit(&deflated, MAX_LENGTH).ok()?).ok()
 }
 
 /// Reconstructs the run that `evidence` records for the task `goal`.

@@ -7,7 +7,8 @@ use lightcone_exercises::sandbox::own_part;
 use lightcone_words::controls::printable;
 use lightcone_words::say;
 
-use crate::hand_in::evidence::{self, RUN};
+use super::evidence::kinds::RUN;
+use crate::hand_in::evidence;
 use crate::hand_in::report::program_shape::{shape, tokens};
 use crate::hand_in::{Gradebook, Mark, Outcome, Row};
 

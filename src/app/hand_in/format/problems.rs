@@ -7,8 +7,9 @@ use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 use lightcone_analysis::practice::{Answer, Kind, Problem, Size};
 use lightcone_course::lesson::practice::{Origin, ProblemSpec};
 
+use super::evidence::kinds::{ANSWER, OTHER, RUN, SHOWN};
 use crate::Progress;
-use crate::hand_in::evidence::{self, ANSWER, OTHER, RUN, SHOWN};
+use crate::hand_in::evidence;
 use crate::hand_in::identity::Identity;
 use crate::hand_in::{HandIn, Outcome};
 use crate::practice::{authored, graded_seed};

@@ -4,7 +4,8 @@ use lightcone_course::board::{Board, FailureEnding, Move};
 use lightcone_course::explore::solver::Solver;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
 
-use crate::hand_in::evidence::{self, ANSWER, OTHER, RUN, SHOWN};
+use super::evidence::kinds::{ANSWER, OTHER, RUN, SHOWN};
+use crate::hand_in::evidence;
 use crate::hand_in::{Outcome, fixes};
 
 const MOVES: &str = "moves=";

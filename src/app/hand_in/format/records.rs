@@ -24,7 +24,8 @@ use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Position;
 
 pub use self::older::best;
-use crate::hand_in::evidence::{RUN, SHOWN, SOLVED, kind};
+use super::evidence::kinds::{RUN, SHOWN, SOLVED, kind};
+pub use crate::hand_in::format::recorded_task::RecordedTask;
 use crate::hand_in::{MAX_ITEMS, is_id, problems, puzzles};
 use crate::link::{Link, NO_HASH};
 use crate::next::PathItem;
@@ -62,17 +63,6 @@ impl RecordState {
             _ => Self::Open,
         }
     }
-}
-
-/// A task of the module whose evidence is a record.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RecordedTask {
-    /// The Lab's task for the fault with this ID: finding the attacker for `secure`, and otherwise a rescue.
-    Lab(&'static str),
-    /// The first round of the puzzle with this ID.
-    Puzzle(&'static str),
-    /// Any one practice problem of this kind.
-    Problem(Kind),
 }
 
 impl RecordedTask {

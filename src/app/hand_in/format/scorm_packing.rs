@@ -4,8 +4,9 @@
 mod codec;
 
 use super::backup::Backup;
-use super::evidence::{RUN, SOLVED, kind};
-use super::{HandIn, Program, records};
+use super::evidence::kinds::{RUN, SOLVED, kind};
+use super::task::Program;
+use super::{HandIn, records};
 use crate::Progress;
 
 impl HandIn {

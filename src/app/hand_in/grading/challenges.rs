@@ -7,8 +7,10 @@ use lightcone_course::scenes::RunSpec;
 use lightcone_words::say;
 
 use super::driver::Verdict;
-use crate::hand_in::evidence::{self, RUN, SHOWN};
-use crate::hand_in::{Gradebook, Mark, Outcome, Row, Task, is_id};
+use crate::hand_in::evidence;
+use crate::hand_in::format::evidence::kinds::{RUN, SHOWN};
+use crate::hand_in::format::task::Task;
+use crate::hand_in::{Gradebook, Mark, Outcome, Row, is_id};
 
 /// The latest contents of a challenge's code editor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

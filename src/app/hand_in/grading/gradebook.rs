@@ -7,33 +7,11 @@ use super::driver::{self, Checker, Status};
 use crate::Progress;
 use crate::hand_in::courses::GradedCourse;
 use crate::hand_in::fixes::GradedCure;
+use crate::hand_in::format::task::{Program, Task};
 use crate::hand_in::module_report::ModuleReport;
 use crate::hand_in::report::task_names::AssignedStep;
 use crate::hand_in::report::task_runs::TaskRun;
-use crate::hand_in::{First, HandIn, Program, Submission, Tally, evidence, pasted_html};
-
-/// The kind of a graded task.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Task {
-    /// A multiple-choice question.
-    Question,
-    /// A step with a goal to reach, declared by `solved by`, `protocol`, `mend`, `challenge`, `problem` or `puzzle`.
-    Goal,
-    /// A programming exercise.
-    Program,
-}
-
-impl Task {
-    /// Returns the kind of task in `step`, or `None` if the step is not graded.
-    pub fn of(step: &Step) -> Option<Self> {
-        if step.text.choices.is_empty() {
-            step.task.is_goal().then_some(Self::Goal)
-        } else {
-            Some(Self::Question)
-        }
-    }
-}
+use crate::hand_in::{First, HandIn, Submission, Tally, evidence, pasted_html};
 
 /// The grading result of an attempted task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

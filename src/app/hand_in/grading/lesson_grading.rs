@@ -5,10 +5,12 @@ use std::collections::BTreeMap;
 use lightcone_course::lesson::{Lesson, Step, retired};
 
 use crate::Progress;
-use crate::hand_in::evidence::{self, ANSWER, OTHER, RUN, SHOWN};
+use crate::hand_in::evidence;
 use crate::hand_in::fixes::GradedCure;
+use crate::hand_in::format::evidence::kinds::{ANSWER, OTHER, RUN, SHOWN};
+use crate::hand_in::format::task::Task;
 use crate::hand_in::report::task_runs::TaskRun;
-use crate::hand_in::{Gradebook, Mark, Outcome, Row, Tally, Task, problems, puzzles};
+use crate::hand_in::{Gradebook, Mark, Outcome, Row, Tally, problems, puzzles};
 
 /// Returns whether the program for the step with this index passes its check, or `None` if there is no verdict.
 type Passes<'a> = &'a dyn Fn(usize, &str) -> Option<bool>;

@@ -8,10 +8,12 @@ use lightcone_words::say;
 
 use super::record_replay::{self, Replayer};
 use crate::hand_in::courses::GradedCourse;
+use crate::hand_in::format::recorded_task::RecordedTask;
+use crate::hand_in::format::task::Task;
 use crate::hand_in::module_report::{ADDED, ActivityResult, ModuleReport, PartResult, TaskResult};
-use crate::hand_in::records::{self, RecordState, RecordedTask};
+use crate::hand_in::records::{self, RecordState};
 use crate::hand_in::report::task_names::AssignedStep;
-use crate::hand_in::{First, Gradebook, HandIn, Mark, Outcome, Row, Task, module};
+use crate::hand_in::{First, Gradebook, HandIn, Mark, Outcome, Row, module};
 use crate::next::PathItem;
 use crate::next::path::{self, OUTCOMES, PathPart};
 

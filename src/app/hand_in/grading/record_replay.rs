@@ -9,7 +9,8 @@ use lightcone_course::lesson::Lesson;
 use lightcone_course::lesson::syllabus::single_puzzles::SinglePuzzle;
 use lightcone_course::scenes::debris::run::{Run, is_harness_run};
 
-use crate::hand_in::records::{self, RecordState, RecordedTask};
+use crate::hand_in::format::recorded_task::RecordedTask;
+use crate::hand_in::records::{self, RecordState};
 use crate::hand_in::{Outcome, puzzles};
 
 /// The fault whose task is to find an altered timestamp, rather than to rescue Draco.

@@ -7,9 +7,10 @@ use lightcone_course::lesson::Lesson;
 
 use crate::Progress;
 use crate::hand_in::editions::{self, Edition};
+use crate::hand_in::format::task::Task;
 use crate::hand_in::points::Tasks;
 use crate::hand_in::report::task_names::AssignedStep;
-use crate::hand_in::{Gradebook, HandIn, Mark, Outcome, Row, Task};
+use crate::hand_in::{Gradebook, HandIn, Mark, Outcome, Row};
 
 /// The learners' work on the removed tasks that one archived lesson file has.
 #[derive(Debug)]

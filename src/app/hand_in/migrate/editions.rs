@@ -10,7 +10,8 @@ use std::sync::LazyLock;
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 use lightcone_course::lesson::{self, Lesson, ShownRun, Step, StepIds, Until, retired};
 
-use crate::hand_in::{Task, evidence};
+use crate::hand_in::evidence;
+use crate::hand_in::format::task::Task;
 
 /// The commit hashes of the releases that have editions, oldest first. The very first release awarded no points,
 /// and so is not listed. Nor is a release that left the steps of all lessons unchanged.

@@ -12,7 +12,8 @@ use super::remarks::Remark;
 use super::table;
 use crate::hand_in::courses::course_name;
 use crate::hand_in::editions::{Edition, RELEASES};
-use crate::hand_in::{First, Gradebook, Mark, Outcome, Row, Task, added_lessons, module_report};
+use crate::hand_in::format::task::Task;
+use crate::hand_in::{First, Gradebook, Mark, Outcome, Row, added_lessons, module_report};
 
 /// The first columns of the CSV. Scripts rely on them, so they are not translated.
 const COLUMNS: &str = "file,name,points,of,answers,goals,programs,unverified,shown,rejected,problem";

@@ -5,7 +5,7 @@ use lightcone_engine::base::Sort;
 use lightcone_words::say;
 
 use crate::Progress;
-use crate::hand_in::evidence::SHOWN;
+use crate::hand_in::format::evidence::kinds::SHOWN;
 use crate::hand_in::{Gradebook, Mark, Outcome, Row, problems};
 use crate::lesson::plain;
 

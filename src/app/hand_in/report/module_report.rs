@@ -6,7 +6,8 @@ use std::fmt;
 use lightcone_course::lesson::syllabus::ModuleMarker;
 use lightcone_words::say;
 
-use crate::hand_in::{First, Outcome, Task};
+use crate::hand_in::format::task::Task;
+use crate::hand_in::{First, Outcome};
 use crate::next::PathItem;
 use crate::next::path::{LearningOutcome, OUTCOMES};
 

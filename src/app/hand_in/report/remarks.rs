@@ -10,7 +10,8 @@ use lightcone_words::say;
 
 use super::program_shape::shape;
 use crate::hand_in::editions::VERSIONS;
-use crate::hand_in::{Gradebook, HandIn, Outcome, Row, Task, evidence, problems};
+use crate::hand_in::format::task::Task;
+use crate::hand_in::{Gradebook, HandIn, Outcome, Row, evidence, problems};
 
 /// The minimum number of results for two hand-ins to be reported as identical. Fewer results too often match
 /// by coincidence.

@@ -5,7 +5,8 @@ use lightcone_exercises::TITLES;
 use lightcone_words::controls::printable;
 use lightcone_words::say;
 
-use crate::hand_in::{Gradebook, Row, Submission, Task, evidence};
+use crate::hand_in::format::task::Task;
+use crate::hand_in::{Gradebook, Row, Submission, evidence};
 use crate::lesson::plain;
 use crate::titles;
 

@@ -8,8 +8,9 @@ use lightcone_engine::base::EventId;
 use lightcone_faults::ids;
 use lightcone_words::say;
 
+use super::sentences::{Caption, CaptionTarget};
 use super::state::{Answer, Inquiry};
-use super::{Caption, CaptionTarget, LastAction, clock, last_action, note, selected, sentences};
+use super::{LastAction, clock, last_action, note, selected, sentences};
 use crate::Model;
 use crate::lab::undo;
 

@@ -9,6 +9,7 @@ use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_words::say;
 
 use super::AnalysedRun;
+use crate::lab::debris::state::Inquiry;
 
 /// Formats nanoseconds as seconds with one decimal place.
 pub(super) fn seconds(nanos: u64) -> String {
@@ -203,4 +204,38 @@ pub(super) fn explain_timestamp(run: &Run, event: EventId, clock: Clock) -> Stri
         (Clock::Vector, None) => say!("debris.sum-vector", had, now, node),
         (Clock::Vector, Some(got)) => say!("debris.sum-vector-got", had, got, now, node),
     }
+}
+
+/// The text shown above the debris scene's diagram.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Caption {
+    /// The run's outcome, or a description of the current event while stepping.
+    pub headline: String,
+    /// Whether the headline reports a success or a failure. `None` if it is neutral.
+    pub is_good: Option<bool>,
+    /// An explanation below the headline, such as why an attempt failed or how a timestamp was computed.
+    pub remark: String,
+    /// Whether a link to the lesson on retries follows the remark.
+    pub links_retries: bool,
+    /// The instruction that tells the learner what to do next.
+    pub task: String,
+    /// Whether the caption is an open question about clocks, so that the answer buttons are shown.
+    pub is_asking: bool,
+    /// The target of the button beside the caption, or `None` if there is no button.
+    pub onward: Option<CaptionTarget>,
+}
+
+/// The destination of the button in the debris scene's caption.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CaptionTarget {
+    /// Starts the first of the eight tasks.
+    FirstFault,
+    /// Opens the next network fault whose task the learner has not solved.
+    NextFault,
+    /// Goes to a question about one kind of clock.
+    Inquiry(Inquiry),
+    /// Goes to the test of clock properties over many runs.
+    Harness,
+    /// Returns from a counterexample to the learner's own run.
+    OwnRun,
 }

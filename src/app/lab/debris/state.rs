@@ -10,7 +10,7 @@ use lightcone_diagram::debris::Spot;
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::Settings;
 
-use crate::hand_in::records::RecordedTask;
+use crate::hand_in::format::recorded_task::RecordedTask;
 
 /// The model's state for the debris scene.
 #[derive(Default)]

@@ -13,11 +13,13 @@ use lightcone_course::scenes::drawing::sequence::answers::addressed;
 use lightcone_formats::notation::sequence::{self, Branches, Language};
 use lightcone_words::say;
 
+use super::assumptions;
 use super::review::Kind;
-use super::{assumptions, current};
+use super::state::current;
 use crate::lab::undo::ChangeKind;
 use crate::lab::{effect, protocol};
-use crate::{Model, Msg, Selection, screen};
+use crate::presenter::Presenter;
+use crate::{Model, Msg, Selection};
 
 /// The maximum number of other paths on which the steps of a comment are looked for.
 const MAX_PATHS: usize = 64;
@@ -111,7 +113,7 @@ pub fn set(model: &mut Model, remove: &[Answer], add: &[Answer]) {
         say!("drawing.actions-removed").clone_into(&mut model.caveat);
     }
     if !is_same_run {
-        model.status = if has_lost_actions { model.caveat.clone() } else { screen::caption(model).text };
+        model.status = if has_lost_actions { model.caveat.clone() } else { model.caption_text() };
         effect::record_status(model);
     }
 }

@@ -8,7 +8,8 @@ use lightcone_course::scenes::drawing::{self, Plan};
 use lightcone_formats::notation::sequence::{self, Branches};
 use lightcone_words::say;
 
-use super::{answers, current, run_plan};
+use super::state::current;
+use super::{answers, run_plan};
 use crate::lab::effect;
 use crate::{Model, Msg};
 

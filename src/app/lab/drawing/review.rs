@@ -28,7 +28,8 @@ use self::replay::Replays;
 pub use self::status::{Status, answer};
 use self::wording::Wording;
 use super::answers;
-use super::illustration::{self, Illustration};
+use super::illustration;
+use super::state::Illustration;
 use crate::Model;
 use crate::lab::scenario;
 

@@ -16,7 +16,7 @@ use lightcone_engine::sim::Engine;
 use lightcone_words::say;
 
 use crate::Selection;
-use crate::screen::Caption;
+use crate::queries::Caption;
 
 /// The maximum number of sentences.
 const MAX_SENTENCES: usize = 3;

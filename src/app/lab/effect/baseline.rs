@@ -5,11 +5,12 @@ use lightcone_course::scenes::RunSpec;
 use lightcone_engine::sim::Settings;
 use lightcone_faults::ids::LATENCY;
 
+use super::ending::Ending;
 use super::state::Variant;
 use crate::Model;
-use crate::lab::fit::trial::Ending;
-use crate::lab::fit::{self, Dials};
+use crate::lab::fit;
 use crate::lab::{defence, protocol, settings};
+use crate::page_state::Dials;
 
 /// Returns how `variant` of the run ends, or `None` unless a protocol is shown at its end.
 pub(super) fn ending(model: &Model, variant: Variant) -> Option<Ending> {

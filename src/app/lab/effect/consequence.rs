@@ -5,9 +5,9 @@ use lightcone_engine::base::{Duration, EventId};
 use lightcone_words::say;
 
 use super::baseline;
+use super::ending::{Ending, decisions};
 use super::state::Variant;
 use super::story::{Story, rounded};
-use crate::lab::fit::trial::{Ending, decisions};
 use crate::{Model, titles};
 
 /// The smallest delay of a protocol's result that is worth reporting.

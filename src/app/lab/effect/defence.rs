@@ -10,11 +10,11 @@ use lightcone_faults::{fates, ids};
 use lightcone_words::say;
 
 use super::baseline;
+use super::ending::Ending;
 use super::state::Variant;
 use super::story::rounded;
 use crate::Model;
 use crate::lab::defence;
-use crate::lab::fit::trial::Ending;
 
 /// The greatest length of the sentence in characters, above which it omits the defence's general limit.
 const MAX_LENGTH: usize = 200;

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::sim::Position;
 
-use crate::lab::fit::trial::Ending;
+use super::ending::Ending;
 use crate::session::Revision;
 
 /// The effect of the user's last change, shown for as long as the resulting run is on screen.
@@ -34,7 +34,7 @@ pub(crate) struct Baselines(pub(super) RefCell<Vec<(Revision, Variant, Ending)>>
 
 /// A choice of the user's changes. Every variant keeps the protocol's settings.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Variant {
+pub(crate) enum Variant {
     /// The run on screen.
     All,
     /// Everything but this fault.

@@ -3,8 +3,6 @@
 //! A link does not say that its dials were fitted, so they are recognised by being a candidate. Stored links to
 //! protocols hold the candidates without an [`Aim`], so those must not change.
 
-use std::collections::BTreeMap;
-
 use lightcone_course::protocols::Aim;
 use lightcone_engine::base::MessageId;
 use lightcone_engine::sim::{FRAME_BYTES, Trace};
@@ -12,9 +10,7 @@ use lightcone_faults::ids;
 
 use super::trial::{opening, span};
 use crate::lab::effect::impact::is_drawn;
-
-/// Values of one fault's dials, keyed by `fault.dial`.
-pub(crate) type Dials = BTreeMap<String, i64>;
+use crate::page_state::Dials;
 
 const PERCENT: i64 = 10_000;
 const MILLISECOND: i64 = 1_000_000;

@@ -6,9 +6,10 @@ use lightcone_engine::base::MessageId;
 use lightcone_engine::sim::Trace;
 use lightcone_faults::{fates, ids};
 
-use super::candidates::{self, Dials};
+use super::candidates;
 use super::trial::{Bench, OPENING, Trial, opening, span};
 use crate::lab::effect::impact::{self, Harm, Impact};
+use crate::page_state::Dials;
 
 /// The shortest visible delay, as a percentage of the opening's duration.
 const VISIBLE_PERCENT: u64 = 3;

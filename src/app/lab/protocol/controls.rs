@@ -7,18 +7,20 @@ use lightcone_engine::base::{Duration, Sort, TrueTime};
 use lightcone_engine::sim::{Act, NodeStatus, Position};
 use lightcone_words::say;
 
+use super::state::current;
 use super::timeline::Timeline;
 use super::verdict::{self, is_at_verdict};
-use super::{current, go_to_end, is_at_end, properties, report, show_outcome, timeline, update_ghost};
+use super::{go_to_end, is_at_end, properties, report, show_outcome, timeline, update_ghost};
 use super::{schedule, with_source};
-use crate::lab::rules::predict::{self, Question};
+use crate::lab::protocol::state::MAX_INTERVAL;
+use crate::lab::rules::predict;
+use crate::lab::rules::predict::state::Question;
 use crate::lab::undo::ChangeKind;
 use crate::lab::{effect, pacing, scenario};
+use crate::presenter::Presenter;
 use crate::session::schedule::{Recorded, Schedule};
 use crate::{Model, Msg, Pace, Panel, Selection, Until, protocol_task, screen};
 
-/// The longest real time that playback takes from one visible step to the next.
-pub(super) const MAX_INTERVAL: Duration = Duration::millis(600);
 /// The longest real time that *Play* takes to reach the end.
 const MAX_PLAYBACK: Duration = Duration::secs(25);
 /// The longest real time taken to play the consequences of an action, or from one key event to the next.
@@ -192,7 +194,7 @@ fn stop_at(model: &mut Model, position: Position) {
 fn finish(model: &mut Model) {
     model.update(Msg::Pause);
     go_to_end(model);
-    model.status = screen::caption(model).text;
+    model.status = model.caption_text();
 }
 
 /// Returns the time at which playback stops for a violation, unless the displayed time has reached it.
@@ -216,7 +218,7 @@ fn stop_at_verdict(model: &mut Model, timeline: &Timeline, stop: TrueTime) {
     model.update(Msg::Pause);
     model.seek(timeline.at(stop));
     model.session.rest_at(stop);
-    model.status = screen::caption(model).text;
+    model.status = model.caption_text();
 }
 
 /// Returns the turn and the time of the active scenario's next key event.

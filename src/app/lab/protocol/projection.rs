@@ -5,49 +5,16 @@ use std::sync::Arc;
 
 use lightcone_analysis::dots::Dots;
 use lightcone_diagram::EventFilter;
-use lightcone_engine::base::{Duration, EventId, MessageId, TrueTime};
-use lightcone_engine::sim::{Position, Trace};
+use lightcone_engine::base::{Duration, EventId, MessageId};
+use lightcone_engine::sim::Trace;
 
-use super::{current, is_at_end, routine, timeline};
+use super::state::current;
+use super::{is_at_end, routine, timeline};
 use crate::lab::loaded;
-use crate::lab::rules::predict::{self, Question};
-use crate::lab::scenario::{self, KeyEvent};
-use crate::session::Revision;
-use crate::{Model, Panel, ViewAs};
-
-/// Everything that decides which events are hidden.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) struct FilterKey {
-    revision: Revision,
-    shows_routine: bool,
-    /// The message that the sentence about the last change names.
-    pub named: Option<MessageId>,
-    /// The next question of *Predict*, before which the previewed run ends.
-    pub question: Option<Question>,
-}
-
-/// The visible events of a run.
-#[derive(Clone)]
-pub(crate) struct Projection {
-    pub key: FilterKey,
-    /// The trace of the whole run, or of the part before the next question.
-    pub whole: Arc<Trace>,
-    /// The time at which `whole` ends.
-    pub end: TrueTime,
-    /// The hidden events of `whole`.
-    pub filter: EventFilter,
-    /// The key events of the active scenario that are in `whole`.
-    pub keys: Arc<[KeyEvent]>,
-    /// The dots up to the current position.
-    pub dots: Arc<Dots>,
-    /// The numbers of events and nodes that `dots` covers.
-    extent: (usize, usize),
-    /// The situation in which `key.named` was found.
-    situation: Situation,
-}
-
-/// The run, its position, whether that is its end, and the point of view. They determine a drawing's sentences.
-type Situation = (Revision, Position, bool, ViewAs);
+use crate::lab::protocol::state::{FilterKey, Projection};
+use crate::lab::rules::predict;
+use crate::lab::scenario;
+use crate::{Model, Panel};
 
 impl Projection {
     /// Returns the projection of the open protocol's run, if any.

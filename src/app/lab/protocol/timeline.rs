@@ -4,14 +4,13 @@
 
 use std::sync::Arc;
 
-use lightcone_course::protocols::{Protocol, record_past, rewound};
-use lightcone_course::scenes::RunSpec;
+use lightcone_course::protocols::{Property, Protocol, record_past, rewound};
+use lightcone_course::scenes::{RunSpec, Verdict};
 use lightcone_diagram::is_left_out;
-use lightcone_engine::base::TrueTime;
-use lightcone_engine::sim::{Act, EventKind, Position, Trace};
+use lightcone_engine::base::{EventId, NodeId, TrueTime};
+use lightcone_engine::sim::{Act, EventKind, NodeStatus, Position, Recording, Trace};
 
-use super::verdict::Climax;
-use crate::session::record;
+use crate::session::{after_turn, record};
 
 /// The times of a run's turns, and which of them change the picture.
 pub(super) struct Timeline {
@@ -87,4 +86,49 @@ impl Timeline {
         let turns = (0..).zip(self.times.iter().copied());
         turns.filter(|(turn, _)| includes_hidden || self.visible.binary_search(turn).is_ok()).collect()
     }
+}
+
+/// The last harmful violation of a run, or else the event in which a defence prevented the harm.
+#[derive(Clone, Copy)]
+pub(super) struct Climax {
+    /// The turn from which the checks report every violation. Some need events that follow the violating one.
+    pub(crate) turn: u64,
+}
+
+impl Climax {
+    /// Finds the climax of a run whose `recording` is at its end, and leaves the recording at any position.
+    pub(super) fn of(protocol: &Protocol, run: &RunSpec, recording: &mut Recording) -> Option<Self> {
+        let engine = recording.engine();
+        // What matters about a paused node is what it will do when it resumes.
+        let is_paused = |node| engine.status(node) == NodeStatus::Paused;
+        let is_drawing = protocol.deadline().is_none();
+        if is_drawing || NodeId::first(engine.setup().nodes.len()).any(is_paused) {
+            return None;
+        }
+        let mut violated = protocol.properties(run, engine, true);
+        violated.retain(|it| violating_event(it).is_some());
+        let harm = violated.iter().filter(|it| it.is_harmful()).filter_map(violating_event).max();
+        let defence = || violated.iter().find_map(|it| Some(protocol.report(Some(it), run, engine)?.0));
+        let event = harm.or_else(defence)?;
+        let (mut low, mut high) = (engine.trace().turn_of(event), engine.turns());
+        // The violating turn itself is nearly always the answer, so it is tried first.
+        let mut turn = low;
+        while low < high {
+            recording.seek(after_turn(recording.engine(), turn)).ok()?;
+            let known = protocol.properties(run, recording.engine(), false);
+            let is_known =
+                |it: &Property| known.iter().any(|own| (own.id, own.verdict) == (it.id, it.verdict));
+            if violated.iter().all(is_known) {
+                high = turn;
+            } else {
+                low = turn + 1;
+            }
+            turn = low.midpoint(high);
+        }
+        Some(Self { turn: high })
+    }
+}
+
+pub(crate) const fn violating_event(property: &Property) -> Option<EventId> {
+    if let Verdict::Broken(event) = property.verdict { event } else { None }
 }

@@ -3,61 +3,16 @@
 //! A run may go on for long after a violation, and recover from it. Playback and stepping therefore stop at the
 //! violation first. The verdict is repeated at the end of the run.
 
-use lightcone_course::protocols::{Property, Protocol};
-use lightcone_course::scenes::{RunSpec, Verdict};
-use lightcone_engine::base::{EventId, NodeId, TrueTime};
-use lightcone_engine::sim::{Act, NodeStatus, Recording};
+use lightcone_course::protocols::Property;
+use lightcone_engine::base::{EventId, TrueTime};
+use lightcone_engine::sim::Act;
 use lightcone_words::say;
 
-use super::{SCENARIO_MARGIN, current, is_at_end, properties, timeline};
+use super::state::current;
+use super::{SCENARIO_MARGIN, is_at_end, properties, timeline};
 use crate::Model;
+use crate::lab::protocol::timeline::violating_event;
 use crate::lab::scenario;
-use crate::session::after_turn;
-
-/// The last harmful violation of a run, or else the event in which a defence prevented the harm.
-#[derive(Clone, Copy)]
-pub(super) struct Climax {
-    /// The turn from which the checks report every violation. Some need events that follow the violating one.
-    turn: u64,
-}
-
-impl Climax {
-    /// Finds the climax of a run whose `recording` is at its end, and leaves the recording at any position.
-    pub(super) fn of(protocol: &Protocol, run: &RunSpec, recording: &mut Recording) -> Option<Self> {
-        let engine = recording.engine();
-        // What matters about a paused node is what it will do when it resumes.
-        let is_paused = |node| engine.status(node) == NodeStatus::Paused;
-        let is_drawing = protocol.deadline().is_none();
-        if is_drawing || NodeId::first(engine.setup().nodes.len()).any(is_paused) {
-            return None;
-        }
-        let mut violated = protocol.properties(run, engine, true);
-        violated.retain(|it| violating_event(it).is_some());
-        let harm = violated.iter().filter(|it| it.is_harmful()).filter_map(violating_event).max();
-        let defence = || violated.iter().find_map(|it| Some(protocol.report(Some(it), run, engine)?.0));
-        let event = harm.or_else(defence)?;
-        let (mut low, mut high) = (engine.trace().turn_of(event), engine.turns());
-        // The violating turn itself is nearly always the answer, so it is tried first.
-        let mut turn = low;
-        while low < high {
-            recording.seek(after_turn(recording.engine(), turn)).ok()?;
-            let known = protocol.properties(run, recording.engine(), false);
-            let is_known =
-                |it: &Property| known.iter().any(|own| (own.id, own.verdict) == (it.id, it.verdict));
-            if violated.iter().all(is_known) {
-                high = turn;
-            } else {
-                low = turn + 1;
-            }
-            turn = low.midpoint(high);
-        }
-        Some(Self { turn: high })
-    }
-}
-
-const fn violating_event(property: &Property) -> Option<EventId> {
-    if let Verdict::Broken(event) = property.verdict { event } else { None }
-}
 
 /// Returns the time at which playback stops for the verdict, unless that is the end of the run. It lies just after
 /// the climax and the last key event, so that *Step* shows their captions first.

@@ -4,46 +4,19 @@
 //! cannot reveal the answer. Code that looks further ahead must stop at the `next` question.
 
 pub(in crate::lab) mod questions;
+pub(crate) mod state;
 
-use std::cell::RefCell;
 use std::sync::Arc;
 
 use lightcone_course::protocols::rules::{self, Line, LineKind, ShownLine};
-use lightcone_engine::base::{EventId, NodeId, TrueTime};
-use lightcone_engine::sim::{EventKind, Position};
+use lightcone_engine::base::{EventId, TrueTime};
+use lightcone_engine::sim::EventKind;
 use lightcone_words::say;
 
-pub(crate) use self::questions::Question;
+pub(crate) use self::state::State;
+use self::state::{Moment, Phase, Question, Scope};
 use crate::lab::{loaded, protocol, scenario};
-use crate::session::Revision;
 use crate::{Model, Msg, Pace, Panel, Selection};
-
-/// The state of *Predict* in the open protocol. It is never saved.
-#[derive(Default)]
-pub(crate) struct State {
-    /// The questions of the run that was displayed last.
-    questions: RefCell<Option<(Scope, Arc<[Question]>)>>,
-    /// The latest question, which is on screen until the run moves or changes.
-    latest: Option<(Moment, Question, Phase)>,
-}
-
-/// Everything that decides which steps are asked about.
-#[derive(PartialEq)]
-struct Scope {
-    revision: Revision,
-    shows_routine: bool,
-    lanes: Vec<NodeId>,
-}
-
-/// A run, a position in it, and the displayed time.
-type Moment = (Revision, Position, TrueTime);
-
-#[derive(Clone, Copy, PartialEq)]
-enum Phase {
-    Asked,
-    /// The step has been played. Holds the index of the learner's choice, or `None` if they asked for the answer.
-    Answered(Option<usize>),
-}
 
 /// An open question. It holds nothing that depends on the answer.
 #[derive(Clone, Debug)]

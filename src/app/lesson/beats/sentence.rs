@@ -7,7 +7,7 @@ use lightcone_engine::base::{MessageId, NodeId};
 use crate::Model;
 use crate::lesson::plain;
 use crate::lesson::state::display::Sentence;
-use crate::picture::PictureCache;
+use crate::presenter::Presenter;
 
 /// The canvas size for rendering a view just to look up the colours of its node names. Any size that fits all
 /// the names gives the same colours.
@@ -23,17 +23,16 @@ impl Sentence {
     /// Highlights the current run's node names and quoted messages in `html`, which must be safe HTML.
     pub(super) fn of(model: &Model, html: &str) -> Self {
         let (mut sentence, mut rest) = (Self::default(), html);
-        let instrument = PictureCache::default().instrument(model, SIZE).and_then(Result::ok);
+        let instrument = model.instrument_drawing(SIZE);
         while let Some(first) = rest.chars().next() {
             let length = if let Some((label, length, tone)) = quoted_message(model, rest) {
                 sentence.html.extend(["<mark>", label, "</mark>"]);
                 // An instrument may use its own message colours.
-                let drawn =
-                    instrument.as_ref().and_then(|drawn| names::tone_of_chip(&drawn.drawing, &plain(label)));
+                let drawn = instrument.as_ref().and_then(|drawn| names::tone_of_chip(drawn, &plain(label)));
                 sentence.tones.push(drawn.unwrap_or(tone));
                 length
             } else if let Some(name) = node_name(model, rest) {
-                let tone = instrument.as_ref().and_then(|drawn| names::tone(&drawn.drawing, name));
+                let tone = instrument.as_ref().and_then(|drawn| names::tone(drawn, name));
                 let (open, close) =
                     if tone.is_some() { ("<b><mark>", "</mark></b>") } else { ("<b>", "</b>") };
                 sentence.html.extend([open, name, close]);

@@ -19,9 +19,9 @@ pub use self::control::ControlView;
 use self::diagram::LiveDiagram;
 use self::run::LiveRun;
 use self::scenario::LiveScenario;
-use crate::lesson::beats::BeatMsg;
+use crate::msg::lesson::BeatMsg;
 use crate::picture::Interactive;
-use crate::screen::Caption;
+use crate::queries::Caption;
 use crate::{LessonMsg, Model, Msg, Selection};
 
 /// An input to a live figure.

@@ -4,7 +4,8 @@ use lightcone_course::lesson::{ShownRun, Task};
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::sim::Position;
 
-use crate::hand_in::evidence::{self, RUN};
+use crate::hand_in::evidence;
+use crate::hand_in::format::evidence::kinds::RUN;
 use crate::lesson::state::display::Drag;
 use crate::lesson::state::visits::{SavedStep, Visits};
 use crate::lesson::{Stop, beats, plain};

@@ -1,7 +1,6 @@
 //! The camera fits the run up to a step's answer into the picture's width, and hides lanes and card rows that
 //! the step does not need.
 
-use lightcone_analysis::instrument::{InstrumentKind, InstrumentSpec};
 use lightcone_analysis::plots::Plot;
 use lightcone_course::lesson::{ShownRun, Task};
 use lightcone_course::scenes::{Evidence, RunSpec, plots};
@@ -9,15 +8,17 @@ use lightcone_diagram::{CardView, is_left_out};
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::{Act, Engine, SpanKind, Trace, Widget};
 
+use crate::lab::continued;
 use crate::lesson::Stop;
 use crate::lesson::state::display::Camera;
-use crate::picture::staging::MAX_PREVIEWED;
+use crate::lesson::state::picture::has_time_axis;
+use crate::subject::Subject;
 use crate::{Model, Phase};
 
 /// The largest run, in nodes, for which empty fields are detected and hidden in the nodes' state panels.
 const MAX_NODES: usize = 12;
 
-type Frame = (TrueTime, TrueTime);
+pub(crate) type Frame = (TrueTime, TrueTime);
 
 impl Camera {
     /// Creates the layout for a lesson step's introductory animations (beats), which end at time `end`. It
@@ -25,12 +26,6 @@ impl Camera {
     pub(in crate::lesson) fn of_beats(end: TrueTime, has_cut: bool) -> Self {
         Self { asked: Some(end), has_cut, ..Self::default() }
     }
-}
-
-/// Returns whether the instrument has a time axis.
-pub(crate) fn has_time_axis(spec: &InstrumentSpec) -> bool {
-    use InstrumentKind::{Clocks, Cut, History, Roles, Waits};
-    matches!(spec.kind, Clocks | Cut | History | Roles | Waits)
 }
 
 impl Model {
@@ -114,7 +109,7 @@ impl Model {
 
     /// Returns whether the picture shows the step's own run and not a counterexample.
     fn is_step_pictured(&self) -> bool {
-        crate::lab::continued::pictures_step(self) && !self.shows_search_result()
+        continued::pictures_step(self) && !self.shows_search_result()
     }
 
     /// Returns the part of the time range `(from, to)` that should fill the diagram's width. It ends at the
@@ -256,5 +251,24 @@ fn is_empty(widget: &Widget) -> bool {
         Widget::Tally { votes, .. } => votes.is_empty(),
         Widget::Log(entries) => entries.is_empty(),
         _ => false,
+    }
+}
+
+/// Maximum number of events simulated ahead for layout. A longer run is drawn with a linear time axis.
+pub(crate) const MAX_PREVIEWED: usize = 4_000;
+
+impl Model {
+    pub(crate) fn picked_rows(&self) -> &[(String, Vec<String>)] {
+        if let Some(picture) = self.run_kind().picture() {
+            return &picture.cards;
+        }
+        match self.guide().picture().filter(|it| continued::pictures_step(self) && !it.cards.is_empty()) {
+            Some(picture) => &picture.cards,
+            None => match self.counterexample() {
+                Some(found) => &found.rows,
+                None if Subject::of(self).own_program().is_some() => self.session.card_rows(),
+                None => &[],
+            },
+        }
     }
 }

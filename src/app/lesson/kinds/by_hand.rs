@@ -5,23 +5,23 @@
 //! tap, a wrong tap is played out too.
 
 mod attempt;
-mod timeline;
+pub(crate) mod timeline;
 
 use std::sync::{Arc, PoisonError};
 
 use lightcone_course::lesson::Until;
-use lightcone_course::scenes::by_hand::LinkChange;
 use lightcone_course::scenes::{Evidence, RunSpec};
 use lightcone_diagram::is_left_out;
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Act, Settings};
 use lightcone_words::say;
 
-use self::timeline::{flights, seek_to_time};
-use super::{Entry, Kind, goal};
+use self::timeline::{flights, has_landed, seek_to_time};
+use super::goal;
+use super::kind::{Entry, Kind};
 use crate::lesson::Stop;
 use crate::lesson::state::kind::{ByHand, HandState, KindState};
-use crate::picture::world::has_landed;
+use crate::msg::lesson::HandMsg;
 use crate::playback::SeekReason;
 use crate::subject::Subject;
 use crate::{Model, Msg, Pace, Phase, Speed, screen};
@@ -35,29 +35,6 @@ const FAST: u64 = 25;
 const MAX_SECONDS: u64 = 3;
 /// How long the run plays after a tap to show its effect, in message latencies.
 const AFTER_TAP: u64 = 6;
-
-/// A command from the controls with which the learner operates a run manually. Simple interventions use
-/// [`Msg::Act`] instead.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum HandMsg {
-    /// Selects the node on which the controls act.
-    Choose(NodeId),
-    /// Cuts or heals links.
-    Links(LinkChange),
-    /// Seeks to this time and pauses.
-    GoTo(TrueTime),
-    /// Restarts the run with the same settings and no interventions.
-    Again,
-    /// The user tapped this node. Selects it and applies the action that the lesson step assigns to taps.
-    Tap(NodeId),
-    /// Clears the node selection.
-    Deselect,
-    /// Heals all links, and restarts or resumes all nodes.
-    MendAll,
-    /// Fires the election timers of all servers at once.
-    TimeOutAll,
-}
 
 impl Kind for ByHand {
     fn delegate(&self, model: &Model) -> Option<&Arc<KindState>> {

@@ -7,7 +7,7 @@ use lightcone_course::challenge::Score;
 use lightcone_course::lesson;
 use lightcone_course::scenes::RunSpec;
 
-use super::{Entry, Kind};
+use super::kind::{Entry, Kind};
 use crate::Model;
 use crate::lesson::state::kind::Challenge;
 

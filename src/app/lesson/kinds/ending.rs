@@ -7,7 +7,7 @@ use lightcone_course::lesson::Task;
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::sim::Settings;
 
-use super::{Entry, Kind};
+use super::kind::{Entry, Kind};
 use crate::lesson::state::kind::Ending;
 use crate::{Model, Pace, Panel, Phase, lesson_file};
 

@@ -1,7 +1,7 @@
 //! A step that shows a static figure written in the figure notation. Answers are judged immediately, without
 //! playback.
 
-use super::{Entry, Kind};
+use super::kind::{Entry, Kind};
 use crate::lesson::state::kind::Figure;
 use crate::{Model, Pace};
 

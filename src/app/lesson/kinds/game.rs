@@ -11,7 +11,7 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{Engine, Position};
 
 use super::goal::{self, Attempt};
-use super::{Entry, Kind};
+use super::kind::{Entry, Kind};
 use crate::lesson::frame::PLAYBACK_BUDGET;
 use crate::lesson::plan::Plan;
 use crate::lesson::state::kind::{Game, KindState};

@@ -7,7 +7,7 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{Act, MessageRef, Position};
 use lightcone_words::say;
 
-use super::{Entry, Kind};
+use super::kind::{Entry, Kind};
 use crate::lesson::Stop;
 use crate::lesson::state::kind::Goal;
 use crate::{Model, Pace, Selection};

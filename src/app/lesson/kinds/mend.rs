@@ -14,7 +14,7 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_words::say;
 
 use super::goal::{self, Attempt};
-use super::{Entry, Kind};
+use super::kind::{Entry, Kind};
 use crate::lesson::state::kind::{Judging, Mend};
 use crate::{Model, Phase, Selection};
 

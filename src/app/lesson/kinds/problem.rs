@@ -5,7 +5,7 @@ use lightcone_analysis::practice::{self, Answer};
 use lightcone_course::lesson::practice::ProblemSpec;
 use lightcone_course::lesson::{Step, Task};
 
-use super::{Entry, Kind};
+use super::kind::{Entry, Kind};
 use crate::hand_in::identity::Identity;
 use crate::hand_in::problems::{self, Learner};
 use crate::lesson::credit;

@@ -6,7 +6,7 @@ use lightcone_course::board::Move;
 use lightcone_course::explore::solver::{Solver, Verdict};
 use lightcone_course::lesson::puzzle::PuzzleSpec;
 
-use super::{Entry, Kind};
+use super::kind::{Entry, Kind};
 use crate::hand_in::{Outcome, puzzles};
 use crate::lesson::credit;
 use crate::puzzle::{Game, GameMsg, Round};

@@ -7,7 +7,7 @@ use lightcone_course::lesson::{Task, Until};
 use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::Position;
 
-use super::{Entry, Kind};
+use super::kind::{Entry, Kind};
 use crate::lesson::Stop;
 use crate::{Model, Pace, Phase};
 

@@ -2,8 +2,8 @@
 
 use lightcone_course::scenes::Evidence;
 
+use super::kind::{Entry, Kind};
 use super::question::Question;
-use super::{Entry, Kind};
 use crate::Model;
 
 pub(super) struct Search;

@@ -1,7 +1,7 @@
 //! A step without a run. It keeps the picture of the last step that has one.
 
+use super::kind::{Entry, Kind};
 use super::problem::has_own_view;
-use super::{Entry, Kind};
 use crate::Model;
 
 pub(super) struct Text;

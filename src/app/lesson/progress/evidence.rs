@@ -2,7 +2,7 @@
 
 use super::{Progress, Record};
 use crate::hand_in::Best;
-use crate::hand_in::evidence::{ANSWER, OTHER, RUN, SHOWN, SOLVED, kind};
+use crate::hand_in::format::evidence::kinds::{ANSWER, OTHER, RUN, SHOWN, SOLVED, kind};
 
 impl Progress {
     /// Returns the IDs of all lessons that have been started.

@@ -3,7 +3,7 @@
 //! If a question was answered without such a record, its first answer stays unknown.
 
 use super::{Progress, Record};
-use crate::hand_in::evidence::{SHOWN, kind};
+use crate::hand_in::format::evidence::kinds::{SHOWN, kind};
 
 impl Progress {
     /// Returns the one-based number of the first answer given to a question, or `shown` if the learner saw

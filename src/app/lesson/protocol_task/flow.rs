@@ -6,8 +6,10 @@ use lightcone_course::lesson::ShownRun;
 use lightcone_course::protocols::task::GoalState;
 use lightcone_course::scenes::{Evidence, RunSpec};
 
-use super::{Attempt, OpenTask, current, guard, open, panel};
-use crate::hand_in::evidence::{self, RUN};
+use super::state::{Attempt, OpenTask, open};
+use super::{current, guard, panel};
+use crate::hand_in::evidence;
+use crate::hand_in::format::evidence::kinds::RUN;
 use crate::lab::{address, effect, protocol, undo};
 use crate::lesson::credit;
 use crate::route::Route;

@@ -5,10 +5,12 @@ use lightcone_course::scenes::{self, RunSpec};
 use lightcone_engine::sim::Act;
 use lightcone_words::say;
 
-use super::{current, locks, open, panel};
-use crate::beats::BeatMsg;
-use crate::lab::protocol::edits::{self, Edit, When};
+use super::state::open;
+use super::{current, locks, panel};
+use crate::lab::protocol::edit::{Edit, When};
+use crate::lab::protocol::edits;
 use crate::lab::{effect, protocol};
+use crate::msg::lesson::BeatMsg;
 use crate::session::schedule::{repairs, target_of};
 use crate::{LessonMsg, Model, Msg, NetworkMsg, PageMsg, Panel};
 

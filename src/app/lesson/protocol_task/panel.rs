@@ -6,9 +6,12 @@ use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Act, Engine, MessageRef};
 use lightcone_words::say;
 
-use super::{current, open};
-use crate::lab::protocol::{self, edits, edits::Edit};
+use super::current;
+use super::state::open;
+use crate::lab::protocol::edit::Edit;
+use crate::lab::protocol::{self, edits};
 use crate::lesson::plain;
+use crate::lesson::protocol_task::state::{ActionRow, Attempt, Standing};
 use crate::{Model, message_named, task_link, titles};
 
 /// The parts of a task that stay the same while the learner works on it.
@@ -26,46 +29,6 @@ pub struct Brief {
     pub settings: Vec<String>,
     /// The hints, as HTML.
     pub hints: Vec<String>,
-}
-
-/// The learner's current run.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Attempt {
-    /// The number of faults and the target, such as "Faults: 0, target 3".
-    pub count: String,
-    /// Whether the run solves the task.
-    pub standing: Standing,
-    /// The sentences that explain `standing`.
-    pub verdict: String,
-    /// Whether this run or an earlier one has earned the point.
-    pub has_point: bool,
-    /// The step's explanation as HTML, which is empty unless the run solves the task.
-    pub feedback: String,
-    /// The run's actions, in order.
-    pub actions: Vec<ActionRow>,
-}
-
-/// Whether a run solves its task.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Standing {
-    /// The run misses the goal, or is still playing.
-    #[default]
-    Open,
-    /// The property has the wanted verdict, but the run earns no point.
-    Rejected,
-    /// The run meets the goal within the target.
-    Solved,
-}
-
-/// An action in the list of faults.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ActionRow {
-    /// The description of the action.
-    pub text: String,
-    /// The reason why the action is not counted, or `None` if it is.
-    pub note: Option<&'static str>,
-    /// The edit that removes the action, or `None` if it is locked.
-    pub removal: Option<Edit>,
 }
 
 /// Describes the open task, if any.

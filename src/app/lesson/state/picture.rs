@@ -1,13 +1,12 @@
 //! The display options that the lesson file sets for the current step. They do not apply in the Lab.
 
-use lightcone_analysis::instrument::InstrumentKind;
+use lightcone_analysis::instrument::{InstrumentKind, InstrumentSpec};
 use lightcone_course::lesson::beats::Beat;
 use lightcone_course::lesson::range::DialRange;
 use lightcone_course::lesson::{PictureSpec, ShownRun, Until};
 use lightcone_engine::base::Duration;
 
 use super::Guide;
-use crate::lesson::frame::has_time_axis;
 use crate::{LessonMsg, Msg, Phase};
 
 impl Guide {
@@ -94,4 +93,10 @@ impl Guide {
                     .is_none_or(|shown| shown.picture.chart.is_none());
         has_lanes && runs.any(|shown| is_rightwards(&shown.picture))
     }
+}
+
+/// Returns whether the instrument has a time axis.
+pub(crate) fn has_time_axis(spec: &InstrumentSpec) -> bool {
+    use InstrumentKind::{Clocks, Cut, History, Roles, Waits};
+    matches!(spec.kind, Clocks | Cut | History | Roles | Waits)
 }

@@ -5,7 +5,7 @@ use lightcone_words::say;
 
 use super::{is_first, pass};
 use crate::Model;
-use crate::screen::Caption;
+use crate::queries::Caption;
 
 /// The submission status of the current program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! Decides which code an exercise's editor gets when a hand-in is restored.
 
-use crate::hand_in::Program;
+use crate::hand_in::format::task::Program;
 
 /// The effect of restoring a hand-in on an exercise's editor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

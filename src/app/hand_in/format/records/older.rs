@@ -6,8 +6,9 @@ use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::StepRound;
 use lightcone_course::lesson::syllabus::single_puzzles::SinglePuzzle;
 
-use super::{RecordedTask, TICKED, is_better, of_answer, of_puzzle};
-use crate::hand_in::evidence::{SHOWN, SOLVED};
+use super::{TICKED, is_better, of_answer, of_puzzle};
+use crate::hand_in::format::evidence::kinds::{SHOWN, SOLVED};
+use crate::hand_in::format::recorded_task::RecordedTask;
 use crate::hand_in::identity::Identity;
 use crate::hand_in::problems::{self, Learner};
 use crate::hand_in::{HandIn, problem_set_copies};

@@ -7,7 +7,7 @@ use lightcone_course::scenes::drawing::sequence::Flipped;
 
 use super::{Question, Questions, Status, is_shown, questions};
 use crate::Model;
-use crate::lab::drawing::illustration::run_alike;
+use crate::lab::drawing::state::run_alike;
 use crate::lab::protocol;
 
 /// The number of questions that are shown at first.

@@ -7,7 +7,8 @@ use lightcone_words::say;
 use super::wording::Wording;
 use super::{Question, in_one_process};
 use crate::Model;
-use crate::lab::drawing::{answers, current};
+use crate::lab::drawing::answers;
+use crate::lab::drawing::state::current;
 use crate::lab::effect;
 
 /// The state of a question.

@@ -5,7 +5,7 @@ use lightcone_course::scenes::drawing::sequence::{Line, Role, Sequence};
 use lightcone_words::say;
 
 use super::{Cause, Narrator, Sentence, plain};
-use crate::screen::Caption;
+use crate::queries::Caption;
 use crate::{Selection, titles};
 
 fn line_of(sequence: &Sequence, step: usize) -> Option<&Line> {

@@ -3,32 +3,16 @@
 use std::collections::BTreeSet;
 
 use lightcone_analysis::dots::Dot;
-use lightcone_engine::base::{EventId, NodeId, TrueTime};
+use lightcone_engine::base::EventId;
 use lightcone_engine::sim::{Act, Action, EventKind, Position, Trace};
 
 use crate::Model;
 use crate::lab::protocol::{self, projection};
+use crate::lab::rules::predict::state::Question;
 use crate::lab::{rules, scenario};
 
 /// One in this many repetitions of a branch is asked about. If none were, a learner could answer by elimination.
 const REPETITIONS: usize = 3;
-
-/// A step that the learner predicts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Question {
-    /// The node that acts.
-    pub node: NodeId,
-    /// The step's first visible event.
-    pub event: EventId,
-    /// The event that sent the message which the node receives, if there is one.
-    pub sent: Option<EventId>,
-    /// The step's turn.
-    pub turn: u64,
-    /// The step's time.
-    pub at: TrueTime,
-    /// The last position before the step.
-    pub before: Position,
-}
 
 /// Lists the questions of the open protocol's whole run, in order.
 pub(in crate::lab) fn list(model: &Model) -> Vec<Question> {

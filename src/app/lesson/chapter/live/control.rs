@@ -7,7 +7,8 @@ use lightcone_course::scenes::RunSpec;
 use lightcone_diagram::instruments::Effect;
 use lightcone_engine::sim::{Act, Action, Dial, MessageRef, Settings};
 
-use crate::screen::{self, DialRow};
+use crate::queries::controls::DialRow;
+use crate::screen;
 use crate::{Model, titles};
 
 /// A slider is linear unless its maximum is more than this many times its initial value.

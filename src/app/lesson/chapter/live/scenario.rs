@@ -8,8 +8,8 @@ use lightcone_words::{say, translate};
 use super::{ControlView, FigureMsg, FigureView};
 use crate::lab::{address, protocol, scenario};
 use crate::picture::PictureCache;
+use crate::queries::Caption;
 use crate::route::{ProtocolRoute, ProtocolRun, Route};
-use crate::screen::Caption;
 use crate::{LessonMsg, Model, Msg, Selection};
 
 /// More real time than playback takes to reach the next key event. Only there does a pause have a caption.

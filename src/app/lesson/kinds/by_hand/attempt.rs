@@ -7,7 +7,7 @@ use lightcone_engine::sim::Act;
 use super::timeline::flights;
 use super::{AFTER_TAP, ByHand, seek_to_question};
 use crate::lesson::Stop;
-use crate::lesson::kinds::Kind;
+use crate::lesson::kinds::kind::Kind;
 use crate::{Model, Msg, screen};
 
 impl ByHand {

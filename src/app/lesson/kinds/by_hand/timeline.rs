@@ -5,7 +5,7 @@
 
 use lightcone_diagram::is_left_out;
 use lightcone_engine::base::{Duration, TrueTime};
-use lightcone_engine::sim::Position;
+use lightcone_engine::sim::{InFlight, Position};
 
 use crate::Model;
 
@@ -108,4 +108,9 @@ pub(super) fn seek_to_time(model: &mut Model, instant: TrueTime) {
         model.seek(Position { turn, actions });
     }
     model.session.rest_at(instant);
+}
+
+/// Returns whether `packet` reaches its receiver within `ahead` of the last turn.
+pub(crate) fn has_landed(packet: &InFlight, ahead: Duration) -> bool {
+    packet.is_last_hop && packet.held_by.is_none() && packet.remaining < ahead
 }

@@ -1,0 +1,12 @@
+//! The results that logic asks of the presentation, which implements this trait for `Model`.
+
+use lightcone_diagram::Drawing;
+
+/// The parts of the presentation that logic stores, because they must stay as they were at one moment.
+pub(crate) trait Presenter {
+    /// Returns the text of the caption above the picture, for screen readers to announce.
+    fn caption_text(&self) -> String;
+
+    /// Draws the instrument that is shown, if any, so that a sentence can take its colours.
+    fn instrument_drawing(&self, size: (f64, f64)) -> Option<Drawing>;
+}
