@@ -5,7 +5,8 @@ use lightcone_engine::base::{EventId, MessageId};
 use lightcone_engine::late;
 
 use super::effect;
-use super::rules::predict::{Question, questions};
+use super::rules::predict::questions;
+use super::rules::predict::state::Question;
 use super::rules::{self, Explanation};
 use crate::{Model, protocol_task};
 
