@@ -26,7 +26,7 @@
   const ENDINGS = { html: ".html", scorm: "-scorm.zip", zip: "-site.zip" };
   /** Number of variants offered for each problem set: one for each week of a term. */
   const SETS = 15;
-  /** The components of the module's grade, with their default weights. See `src/app/hand_in/weights.rs`. */
+  /** The components of the module's grade, with their default weights. See `src/app/logic/hand_in/weights.rs`. */
   const WEIGHTS = { tasks: 50, first: 10, exercises: 40 };
   const MAX_WEIGHT = 1000;
   const BUILD = `?${document.querySelector("meta[name=lightcone-build]")?.getAttribute("content") ?? ""}`;
@@ -47,7 +47,7 @@
   const isPart = (line) => line.startsWith("[");
 
   /**
-   * Strips the variant suffix from a problem set's id. Other ids are unchanged. See `src/app/hand_in/grading/problem_set_copies.rs`.
+   * Strips the variant suffix from a problem set's id. Other ids are unchanged. See `src/app/logic/hand_in/grading/problem_set_copies.rs`.
    * @param {string} id
    */
   const firstSet = (id) => id.replace(/^(practice-[a-z-]+)-set-([2-9]|[1-9]\d)$/, "$1");

@@ -5,134 +5,128 @@
 //! [`screen`] return. Native tests drive the model in the same way. Nothing here reads a clock: [`Msg::Tick`]
 //! reports how much time has passed.
 //!
-//! # Parts
+//! # Floors
 //!
-//! Each part owns its state. `Model` holds the parts and the [`View`], and routes messages between them.
+//! Each folder is a floor, and may use only itself and the floors below it. This also holds for the methods of
+//! `Model`, which every floor defines. `tests/system/layers/app_floors.rs` checks both.
 //!
-//! | part | state | routed in |
+//! | Floor | Module | Contents |
 //! |---|---|---|
-//! | `session` | the run, its [`History`] and its analyses | `update`, `update::{drive, rerun, presets}` |
-//! | `lesson` | the [`Guide`], the kind of its current step, and the [`Quiz`] | the same module |
-//! | `comparing::runs` | each [`ComparedRun`] | `comparing` |
-//! | `imported_log::state` | the executions in a [`LogFile`] | `imported_log` |
-//! | `page_state` | the open panels and tabs: [`PageState`] | `update` |
-//! | `sandbox::submission` | a program's submission to a workload, and its failing run | the same module |
-//! | `sandbox::debugger` | the turns of a program's run, and the selected turn | the same module |
-//! | `update::view_changes`, `update::finder` | undo for view changes, and the search | the same modules |
+//! | `presentation` | [`screen`] | view-models and captions |
+//! | | [`picture`], [`export`] | a model's picture; files made from a run |
+//! | | `lesson`, `lab`, `course` | worksheets, chapters, the linter and the views of single features |
+//! | `logic` | `update` | routes each message, and plays, changes and repeats the run |
+//! | | `lesson`, `lab`, `sandbox`, `comparing`, `imported_log` | the behaviour of each feature |
+//! | | `queries` | facts and sentences that the presentation needs too |
+//! | | `address`, `storage` | URLs and links; stored sessions and keys |
+//! | | [`hand_in`] | a learner's work as a file, and its grading |
+//! | | `screens` | the screens that keep their own state: [`play`], [`editor`], [`practice`] and [`puzzle`] |
+//! | `state` | `model`, `msg` | `Model` and `Msg` |
+//! | | `session` | the run, its [`History`], its analyses and its playback |
+//! | | `view`, `page` | how the run is shown; the open panels and tabs |
+//! | | `lesson`, `lab`, `sandbox`, `comparing`, `imported_log` | the state of each feature |
+//! | | `stored` | the stored forms of a learner's work |
 //!
-//! The session's analyses are causality, timestamps and claim verdicts. It also holds the ghost (an
-//! alternative future of the run) and the state of a rerun.
-//!
-//! # Other modules
-//!
-//! | module | purpose |
-//! |---|---|
-//! | [`link`], `saved` | encode a run as a link, and a session as stored text |
-//! | `storage_keys` | the table of all keys in the browser's storage |
-//! | `site` | separates the stored work on teachers' own lessons by site |
-//! | `route`, `shell` | the page's URLs and screens |
-//! | `next` | the learning path, and the learner's next item on it |
-//! | `play` | the playground, which has its own run |
-//! | `badge` | the icon that shows what tapping a message does |
-//! | `subject` | what a session shows: a scene, the sandbox or a log |
-//! | `lab` | the Lab's menu, claims and playback speed |
-//! | `picture` | builds a model's picture; has [`figure`], [`log_figure`] and, for exercises, [`judged`] |
-//! | [`export`] | exports a run to files |
-//! | `sandbox` | a program's source, a narrated counterexample, and a faulty run that the program survived |
-//! | [`lesson_file`] | parses and lints a lesson file |
-//! | [`paper`], [`planning`] | a lesson as a worksheet with an answer key; a map from topics to lessons |
-//! | `editor` | the Draw screen, which turns gestures into edits of a figure's source |
-//! | [`exercise`] | the editor of a programming exercise: its code, what is saved, and the credit |
-//! | `practice` | a practice problem, a learner's attempt at it, and its pictures |
-//! | `puzzle` | the Step screen: a move-by-move game with hints and fixes |
-//! | [`sketch`] | links to figures |
-//! | [`matrix`] | computes the fault matrix in separate tasks |
-//! | [`hand_in`] | a learner's work as a file, and its grading |
-//! | [`titles`] | the titles of catalogue entries, or their translations |
+//! The floors are private. This file re-exports their items by feature, so that other packages need not know on
+//! which floor an item is.
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
 
-pub mod aids;
-pub mod badge;
-mod card_rows;
-mod comparing;
-mod dispatch;
-pub mod editor;
-pub mod exercise;
-pub mod export;
-pub mod hand_in;
-mod history;
-mod imported_log;
-pub mod instrument;
-pub mod lab;
-mod lesson;
-pub mod link;
-pub mod matrix;
-mod model;
-mod msg;
-pub mod next;
-mod page_state;
-pub mod picture;
-pub mod planning;
-pub mod play;
-mod playback;
-pub mod practice;
-mod presenter;
-pub mod puzzle;
-mod queries;
-pub mod route;
-mod sandbox;
-mod saved;
-pub mod screen;
-mod session;
-pub mod shell;
-pub mod site;
-pub mod sketch;
-pub mod split_points;
-pub mod storage_keys;
-pub mod subject;
-pub mod task_link;
-pub mod tiles;
-pub mod titles;
-mod until;
-mod update;
-mod version;
-mod view;
+mod logic;
+mod presentation;
+mod state;
 
-pub use comparing::{
-    Beside, CompareTarget, ComparedRun, ComparedRunSource, ComparedRunSpec, Comparing, MAX_BESIDE,
+pub use logic::address::link::{BadLink, Link};
+pub use logic::address::{link, route, shell, sketch, task_link};
+pub use logic::imported_log::{log_counts, log_view};
+pub use logic::lab::{instrument, matrix};
+pub use logic::lesson::{
+    beats, drag, next, open_question, pacing, pending_fix, problem_file, problem_step, protocol_task,
+    provide_step_kinds, puzzle_step, restore_attempt, restore_solution, right_answer, save_attempt,
 };
-pub use history::{Branch, BranchId, History};
-pub use imported_log::{ErrorRow, LogFile, LogView, log_counts, log_view};
-pub use lesson::{
-    CLUSTER, CLUSTER_LESSON, CellRun, Guide, HandMsg, LessonMsg, Phase, Progress, Quiz, Quizzing, Told, Way,
-    file as lesson_file, paper,
-};
-pub use lesson::{
-    beats, chapter, drag, explanation, open_question, pacing, pending_fix, problem_file, problem_step,
-    protocol_task, provide_step_kinds, puzzle_step, recap, restore_attempt, restore_solution, right_answer,
-    save_attempt,
-};
-pub use link::{BadLink, Link};
-pub use model::{Dialog, Model, Notice};
-pub use page_state::{Drawer, PageMsg, PageState, Panel, Tab};
-pub use picture::shop_world;
+pub use logic::queries::{badge, subject};
+pub use logic::sandbox::{survived, unrun};
+pub use logic::screens::play::shop_world;
+pub use logic::screens::{editor, exercise, play, puzzle};
+pub use logic::storage::saved::{BadSession, restore, restore_first_release, save, saved_program};
+pub use logic::storage::{keys as storage_keys, site};
+pub use logic::update::finder::{Found, found};
+pub use logic::update::network::{badge_of, tap_loses};
+pub use logic::{hand_in, split_points};
+pub use presentation::course::{planning, tiles};
+pub use presentation::lesson::{chapter, explanation, paper, recap};
+pub use presentation::picture::aids;
 #[doc(inline)]
-pub use picture::{figure, judged, log_figure, staging::StagingCache};
-pub use playback::{Journey, Pace, Speed};
-pub use sandbox::counterexample::Counterexample;
-pub use sandbox::{debugger, submission, survived, unrun};
-pub use saved::{BadSession, restore, restore_first_release, save, saved_program};
-pub use session::{Revision, message_named};
-pub use until::{Compare, Until};
-pub use update::Msg;
-pub use update::finder::{Find, Found, found};
-pub use update::network::NetworkMsg;
-pub use update::network::{badge_of, tap_loses};
-pub use update::view_changes::ViewMsg;
-pub use version::FORMAT;
-pub use view::{Axis, Selection, Sight, View, ViewAs};
+pub use presentation::picture::staging::StagingCache;
+#[doc(inline)]
+pub use presentation::picture::{figure, judged, log_figure};
+pub use presentation::{export, picture, screen};
+pub use state::comparing::run::ComparedRun;
+pub use state::comparing::spec::{Beside, CompareTarget, ComparedRunSource, ComparedRunSpec, MAX_BESIDE};
+pub use state::imported_log::file::{ErrorRow, LogFile, LogView};
+pub use state::lesson::cluster::{CLUSTER, CLUSTER_LESSON};
+pub use state::lesson::progress::{Progress, Way};
+pub use state::lesson::quiz::Quiz;
+pub use state::lesson::{Guide, Phase, Told};
+pub use state::model::{Dialog, Model, Notice};
+pub use state::msg::lesson::{CellRun, HandMsg, LessonMsg, Quizzing};
+pub use state::msg::view::{Comparing, Find, ViewMsg};
+pub use state::msg::{Msg, NetworkMsg};
+pub use state::page::{Drawer, PageMsg, PageState, Panel, Tab};
+pub use state::session::counterexample::Counterexample;
+pub use state::session::history::{Branch, BranchId, History};
+pub use state::session::playback::{Journey, Pace, Speed};
+pub use state::session::until::{Compare, Until};
+pub use state::session::{Revision, message_named};
+pub use state::stored::version::FORMAT;
+pub use state::titles;
+pub use state::view::{Axis, Selection, Sight, View, ViewAs};
+
+/// The debugger for sandbox programs, which maps the selection to a turn and steps between turns.
+pub mod debugger {
+    pub use crate::logic::sandbox::debugger::*;
+    pub use crate::presentation::screen::debugger::{
+        CodeMarks, DebuggerView, FieldRow, Invitation, Row, invitation, marks, view,
+    };
+}
+
+/// The logic of the Lab, the page with all controls: its menu, claims, viewport and playback speed, and
+/// changes to its run.
+pub mod lab {
+    pub use crate::logic::lab::*;
+    pub use crate::presentation::lab::{opening, written};
+
+    /// The interaction logic of the Lab's first scene, `debris`: toggling faults, stepping and adding messages.
+    /// The learner earns a *tick* (a check mark) for each fault that they overcome.
+    pub mod debris {
+        pub use crate::logic::lab::debris::*;
+        pub use crate::presentation::lab::debris::caption::caption;
+        pub use crate::presentation::lab::debris::card::{Card, card};
+        pub use crate::presentation::lab::debris::picture::{picture, poster};
+    }
+}
+
+/// Parses and lints lesson files.
+pub mod lesson_file {
+    pub use crate::logic::lesson::file::*;
+    pub use crate::presentation::lesson::lint::{lint, lint_with};
+}
+
+/// The Practice screen: the address of a generated problem, a learner's attempt at it, and its pictures for
+/// screen and paper.
+pub mod practice {
+    pub use crate::logic::screens::practice::*;
+    pub use crate::presentation::course::room;
+}
+
+/// Submits a program to its workload's test runs, in the sandbox or a challenge, and keeps a failing run on
+/// screen while the program is edited.
+pub mod submission {
+    pub use crate::logic::sandbox::submission::*;
+    pub use crate::presentation::picture::submission::picture;
+    pub use crate::presentation::screen::submission::{ScoreMetric, SubmissionStatus, SubmissionView, view};
+}
 
 /// The UI strings of this package, which `say!` looks up.
 pub const WORDS: lightcone_words::Catalogue = lightcone_words::catalogue!(include_str!("words.txt"));

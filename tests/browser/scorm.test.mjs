@@ -19,7 +19,7 @@ const WHOLE_COURSE = readFileSync(source("../golden/whole-course.hand-in.txt"), 
 const POINTS = WHOLE_COURSE.match(/^- \S+ (answer|run)/gm).length;
 const LAUNCH = /href="([^"]+)"/.exec(readFileSync(source("../../www/scorm/imsmanifest.xml"), "utf8"))[1];
 const LONG = 300_000;
-const STARTERS = readFileSync(source("../../src/app/hand_in/format/scorm_packing/starters-v2.txt"));
+const STARTERS = readFileSync(source("../../src/app/logic/hand_in/format/scorm_packing/starters-v2.txt"));
 
 /** Decodes a platform's record to the text of a hand-in. */
 const unpacked = ({ suspend_data }) => String(inflateRawSync(Buffer.from(suspend_data.split("~")[1], "base64url"), { dictionary: STARTERS }));

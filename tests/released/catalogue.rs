@@ -35,7 +35,7 @@ fn every_released_id_is_still_in_the_catalogue() {
 }
 
 /// Checks that every released parameter (dial) stays compatible. Links and saved sessions omit values that
-/// equal the default, so a default may change only if `src/app/link/former_defaults.rs` restores it.
+/// equal the default, so a default may change only if `src/app/logic/address/link/former_defaults.rs` restores it.
 #[test]
 fn parameter_definitions_stay_backward_compatible_with_past_releases() {
     let catalogue = run("list --json").json();

@@ -12,9 +12,9 @@ use crate::fixture::{lines, split, text};
 use crate::lessons::{edition, kept};
 
 fn released_ending(edition: EndingEdition) -> Lesson {
-    let path = edition
-        .released_file()
-        .unwrap_or_else(|| panic!("add the edition {edition} to src/app/practice/room/edition.rs"));
+    let path = edition.released_file().unwrap_or_else(|| {
+        panic!("add the edition {edition} to src/app/presentation/course/room/edition.rs")
+    });
     let (_, source) = EDITIONS.iter().find(|(known, _)| *known == path).expect("a released lesson");
     lesson_file::read(path, source).expect("a lesson")
 }

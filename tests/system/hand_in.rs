@@ -147,7 +147,7 @@ fn completing_every_lesson_earns_full_marks() {
         let (of, edition) = (Tasks::new(lesson).max_points(), fingerprint(&step_words(lesson)));
         points += &format!("{id} {of} {edition}\n");
     }
-    let table = std::env::current_dir().expect("a folder").join("src/app/hand_in/points.txt");
+    let table = std::env::current_dir().expect("a folder").join("src/app/logic/hand_in/points.txt");
     expect_test::expect_file![table].assert_eq(&points);
 
     // Random first and last answers are the worst case for compression.

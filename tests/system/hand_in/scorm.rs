@@ -62,7 +62,7 @@ fn stored_record_of_version_2_is_read_and_other_versions_are_refused() {
     for damaged in [&record.replace("v2~", "v3~"), &record[3..], &record[..2_000], "v2~"] {
         assert_eq!(HandIn::unpack(damaged), None);
     }
-    let dictionary = include_bytes!("../../../src/app/hand_in/format/scorm_packing/starters-v2.txt");
+    let dictionary = include_bytes!("../../../src/app/logic/hand_in/format/scorm_packing/starters-v2.txt");
     assert_eq!(crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC).checksum(dictionary), 0x7fd2_26ae);
 }
 

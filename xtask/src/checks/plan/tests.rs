@@ -78,7 +78,7 @@ fn ui_change_selects_wasm_clippy_and_related_browser_tests() {
         "formatting; native clippy; wasm clippy; tests/system: tidy; \
          browser tests on the development page: page, pictures; lessons played on the development page: crossed-letters"
     );
-    let app = chosen("src/app/matrix.rs");
+    let app = chosen("src/app/logic/lab/matrix.rs");
     assert!(app.contains("unit tests: lightcone, app, cli;") && app.contains("page: matrix, page;"), "{app}");
     assert!(
         chosen("www/style/write.css")

@@ -1,0 +1,18 @@
+//! The middle floor: the code that changes the state, reads and writes its stored forms, and answers questions
+//! about it.
+//!
+//! It never imports the presentation. The two results that it needs from there come through `presenter`.
+
+pub(crate) mod address;
+pub(crate) mod comparing;
+pub mod hand_in;
+pub(crate) mod imported_log;
+pub(crate) mod lab;
+pub(crate) mod lesson;
+pub(crate) mod presenter;
+pub(crate) mod queries;
+pub(crate) mod sandbox;
+pub(crate) mod screens;
+pub mod split_points;
+pub(crate) mod storage;
+pub(crate) mod update;

@@ -1,0 +1,216 @@
+//! *Set as task*: finds the tasks that the open protocol's run solves, and checks the teacher's changes to them.
+
+use std::sync::Arc;
+
+use lightcone_course::protocols::task::{Breach, FaultKind, Objective, ProtocolTask, Role};
+use lightcone_course::protocols::{self, Property, Protocol};
+use lightcone_course::scenes::{RunSpec, Verdict};
+use lightcone_engine::sim::Act;
+use lightcone_words::say;
+
+use super::{TaskSpec, code};
+use crate::Model;
+use crate::logic::lab::address::final_properties;
+use crate::logic::lab::protocol;
+use crate::logic::lesson::file as lesson_file;
+use crate::state::session::schedule::Schedule;
+
+/// The greatest target that the form accepts.
+pub const MAX_TARGET: u8 = 99;
+
+/// The number of the run's last actions that are tried as the solution of a restoring task. Each takes a simulation.
+const MAX_UNDONE: usize = 4;
+
+/// A task, and the teacher's run that solves it.
+#[derive(Clone, Debug)]
+pub struct Draft {
+    /// The task. At first, it allows exactly the teacher's own faults.
+    pub task: TaskSpec,
+    solution: RunSpec,
+    /// The kind of each of the solution's faults.
+    faults: Vec<FaultKind>,
+}
+
+/// Returns the tasks that the open protocol's run solves, with the violations first.
+///
+/// # Errors
+/// Fails if there is none. The sentences say why, and what to do.
+pub fn of_run(model: &Model) -> Result<Vec<Draft>, String> {
+    let open = protocol::current(model).ok_or_else(|| say!("set-task.no-protocol").to_owned())?;
+    let run = model.spec();
+    let switches = run.all_settings().assume != open.run.spec.all_settings().assume;
+    if switches || run.tape.actions().iter().any(|it| matches!(it.act, Act::Assume { .. } | Act::Turn { .. }))
+    {
+        return Err(say!("set-task.switches").to_owned());
+    }
+    let properties = final_properties(open, &run);
+    let (mut drafts, mut refusal) = (Vec::new(), None);
+    let mut bare = run.clone();
+    bare.tape = run.tape.prefix(0);
+    for (property, unaided) in properties.iter().zip(final_properties(open, &bare)) {
+        if !is_broken(property) {
+            continue;
+        }
+        let objective = if property.is_blocked { Objective::Block } else { Objective::Violate };
+        let draft = match is_broken(&unaided) && unaided.is_blocked == property.is_blocked {
+            true => Err(say!("set-task.already", name = property.name)),
+            false => Draft::new(task_from(open, &bare, property, objective), &run),
+        };
+        match draft {
+            Ok(draft) => drafts.push(draft),
+            Err(why) => refusal = refusal.or(Some(why)),
+        }
+    }
+    for (start, is_unlocked) in earlier_runs(model, open, &run) {
+        for (property, before) in properties.iter().zip(final_properties(open, &start)) {
+            let is_new = drafts.iter().all(|it: &Draft| it.task.property.id != property.id);
+            if is_new && is_broken(&before) && property.verdict == Verdict::Holds {
+                let task = TaskSpec { is_unlocked, ..task_from(open, &start, property, Objective::Restore) };
+                // The teacher did not ask for this start, so its failure needs no explanation.
+                drafts.extend(Draft::new(task, &run).ok());
+            }
+        }
+    }
+    if drafts.is_empty() {
+        return Err(refusal.unwrap_or_else(|| say!("set-task.nothing").to_owned()));
+    }
+    Ok(drafts)
+}
+
+const fn is_broken(property: &Property) -> bool {
+    matches!(property.verdict, Verdict::Broken(_))
+}
+
+/// Returns the runs from which the teacher may have arrived at `run`, each with whether that took a change of settings:
+/// `run` with the protocol's usual settings, and `run` without its last actions.
+fn earlier_runs(model: &Model, open: &Protocol, run: &RunSpec) -> Vec<(RunSpec, bool)> {
+    let (actions, mut runs) = (run.tape.actions(), Vec::new());
+    let mut usual = open.run.spec.clone();
+    usual.seed = run.seed;
+    let is_changed = differences(&usual, run).iter().any(|it| code::choices(open).contains(it));
+    // Actions refer to nodes by index, so they cannot be kept when the number of nodes changes.
+    if is_changed && usual.setup().nodes.len() == run.setup().nodes.len() {
+        let recorded =
+            protocol::with_source(model, |source| Schedule::by_event(source, actions).record(&usual));
+        usual.tape = recorded.map(|it| it.tape).unwrap_or_default();
+        runs.push((usual, true));
+    }
+    let ends = (0..actions.len()).rev().filter(|it| !matches!(actions[*it].act, Act::Idle(_) | Act::Wait(_)));
+    for length in ends.map(|index| index + 1).chain([0]).skip(1).take(MAX_UNDONE) {
+        let mut start = run.clone();
+        start.tape = run.tape.prefix(length);
+        runs.push((start, false));
+    }
+    runs
+}
+
+/// Returns the seed and the dials in which `run` differs from `healthy`, each as `NAME = VALUE`. Omits the dials of
+/// switches that are on, which have no effect.
+fn differences(healthy: &RunSpec, run: &RunSpec) -> Vec<String> {
+    let (before, after) = (healthy.all_settings(), run.all_settings());
+    let mut all = Vec::from_iter((run.seed != healthy.seed).then(|| format!("seed = {}", run.seed.0)));
+    for name in after.dials.keys() {
+        let Ok((owner, dial)) = run.find_dial(name) else { continue };
+        let value = after.dial(owner, dial);
+        if value != before.dial(owner, dial) && after.assume.get(owner) != Some(&true) {
+            all.push(format!("{name} = {}", dial.write(value)));
+        }
+    }
+    all
+}
+
+/// Returns a task that begins with the run `start`, and allows every fault.
+fn task_from(open: &Arc<Protocol>, start: &RunSpec, property: &Property, objective: Objective) -> TaskSpec {
+    TaskSpec {
+        protocol: Arc::clone(open),
+        version: protocols::current_start(open.heading.id),
+        property: property.clone(),
+        objective,
+        settings: differences(&open.run.spec, start),
+        is_unlocked: false,
+        given: start.tape.clone(),
+        kinds: FaultKind::ALL.to_vec(),
+        target: MAX_TARGET,
+    }
+}
+
+/// Reads `task` as a student's page and the grader will.
+fn parsed(task: &TaskSpec) -> Result<Arc<ProtocolTask>, String> {
+    let lesson = lesson_file::read("task.md", &task.lesson_text("")).map_err(|bad| bad.to_string());
+    let task = lesson.map(|it| it.steps.first().and_then(|step| step.task.protocol()).cloned());
+    task.map_err(|why| say!("set-task.invalid", why))?.ok_or_else(|| say!("set-task.differs").to_owned())
+}
+
+impl Draft {
+    /// Limits `task` to the faults of `run`, and checks that a student could repeat that run to solve it.
+    fn new(mut task: TaskSpec, run: &RunSpec) -> Result<Self, String> {
+        let judge = parsed(&task)?;
+        let mut solution = judge.start.clone();
+        solution.tape = run.tape.clone();
+        let mut settings = solution.settings().clone();
+        for name in &judge.unlocked {
+            let Ok((owner, dial)) = run.find_dial(name) else { continue };
+            settings.dials.insert((*name).to_owned(), run.all_settings().dial(owner, dial));
+        }
+        solution.set(settings).map_err(|bad| say!("set-task.invalid", why = bad.0))?;
+        let counted = judge.faults(&solution);
+        let kind = |role: &Role| if let Role::Fault(kind) = role { Some(*kind) } else { None };
+        let faults = Vec::from_iter(counted.roles.iter().filter_map(kind));
+        match counted.breach {
+            Some(Breach::Action) => return Err(say!("set-task.action").to_owned()),
+            Some(Breach::TooLong) => return Err(say!("set-task.too-long", n = MAX_TARGET)),
+            _ if faults.len() > MAX_TARGET.into() => return Err(say!("set-task.too-long", n = MAX_TARGET)),
+            _ => {}
+        }
+        task.kinds.retain(|kind| faults.contains(kind));
+        task.target = faults.len() as u8;
+        let draft = Self { task, solution, faults };
+        draft.check()?;
+        Ok(draft)
+    }
+
+    /// Checks that the teacher's run solves the task as it now is.
+    ///
+    /// # Errors
+    /// Fails with sentences that say what to change.
+    pub fn check(&self) -> Result<(), String> {
+        let task = &self.task;
+        if let Some(kind) = self.faults.iter().find(|kind| !task.kinds.contains(kind)) {
+            return Err(say!("set-task.needs-kind", kind = kind_name(*kind)));
+        }
+        if usize::from(task.target) < self.faults.len() || task.target > MAX_TARGET {
+            return Err(say!("set-task.bad-target", least = self.faults.len(), most = MAX_TARGET));
+        }
+        if task.kinds.is_empty() != (task.target == 0) {
+            return Err(say!("set-task.kinds-and-target").to_owned());
+        }
+        if !parsed(task)?.is_solved_by(&self.solution) {
+            return Err(say!("set-task.differs").to_owned());
+        }
+        Ok(())
+    }
+
+    /// Returns sentences that say what students are given, and how many faults the teacher needed.
+    pub fn summary(&self) -> String {
+        let given = match (self.task.is_unlocked, self.task.given.actions().is_empty()) {
+            (true, _) => say!("set-task.given-unlocked"),
+            (false, true) => say!("set-task.given-settings"),
+            (false, false) => say!("set-task.given-actions"),
+        };
+        format!("{given} {}", say!("set-task.own-count", n = self.faults.len()))
+    }
+}
+
+/// Returns the label of a kind of fault in the form.
+pub fn kind_name(kind: FaultKind) -> &'static str {
+    match kind {
+        FaultKind::Lose => say!("set-task.lose"),
+        FaultKind::Delay => say!("set-task.delay"),
+        FaultKind::Duplicate => say!("set-task.duplicate"),
+        FaultKind::Reorder => say!("set-task.reorder"),
+        FaultKind::Crash => say!("set-task.crash"),
+        FaultKind::Pause => say!("set-task.pause"),
+        FaultKind::Partition => say!("set-task.partition"),
+        FaultKind::Clock => say!("set-task.clock"),
+    }
+}

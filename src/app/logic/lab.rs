@@ -1,0 +1,31 @@
+//! The logic of the Lab, the page with all controls: its menu, claims, viewport and playback speed, and
+//! changes to its run.
+
+pub mod actions;
+pub mod address;
+pub(crate) mod camera;
+pub mod claims;
+pub mod clock;
+pub mod continued;
+pub(crate) mod debris;
+pub mod defence;
+pub mod dots;
+pub mod drawing;
+pub mod effect;
+pub mod fit;
+pub mod forecast;
+pub mod instrument;
+pub mod kind;
+pub mod loaded;
+pub mod matrix;
+pub mod menu;
+pub mod pacing;
+pub mod partition;
+pub mod pin;
+pub mod protocol;
+pub mod rules;
+pub mod scenario;
+pub mod settings;
+pub mod undo;
+
+pub use crate::logic::lesson::choose;

@@ -1,0 +1,118 @@
+//! The Lab's buttons for acting on a run: *Crash*, *Restart*, *Heal* and the open protocol's commands.
+
+use lightcone_engine::base::NodeId;
+use lightcone_engine::sim::{Act, Action, Position};
+use lightcone_words::say;
+
+use super::undo::{ChangeKind, is_at_end, run_to_end};
+use super::{effect, protocol, scenario};
+use crate::logic::lesson::hand_actions::{self, HandButton};
+use crate::logic::lesson::protocol_task;
+use crate::state::session::Session;
+use crate::{Model, Msg};
+
+/// Returns the displayed nodes that can crash now.
+pub fn crashable(model: &Model) -> Vec<NodeId> {
+    let lanes = model.view.drawn_lanes();
+    let nodes = NodeId::first(model.engine().setup().nodes.len());
+    let shown = nodes.filter(|node| lanes.is_empty() || lanes.contains(node));
+    shown.filter(|node| model.engine().check(&Act::Crash(*node)).is_ok()).collect()
+}
+
+/// Returns the name of `node` in a menu, which says if it leads.
+pub fn menu_name(model: &Model, node: NodeId) -> String {
+    let name = model.shown_name(node);
+    if scenario::leader(model) == Some(node) { say!("edits.leader", name) } else { name.to_owned() }
+}
+
+/// Returns the crashed nodes that can restart now.
+pub fn restartable(model: &Model) -> Vec<NodeId> {
+    repairs(model).filter_map(|act| if let Act::Restart(node) = act { Some(node) } else { None }).collect()
+}
+
+/// Returns the actions that reconnect all links.
+pub fn heals(model: &Model) -> Vec<Act> {
+    repairs(model).filter(|act| matches!(act, Act::Heal { .. } | Act::Join { .. })).collect()
+}
+
+fn repairs(model: &Model) -> impl Iterator<Item = Act> {
+    let can_continue = model.features().is_previewed || !is_at_end(model);
+    let is_offered = move |act: &Act| {
+        can_continue
+            && model.engine().check(act).is_ok()
+            && !is_implied(model, act)
+            && protocol_task::allows(model, act)
+    };
+    hand_actions::repairs(model).into_iter().filter(is_offered)
+}
+
+/// Returns whether `repair` is for a node that has failed only because the user hit another node of its process.
+fn is_implied(model: &Model, repair: &Act) -> bool {
+    let (Act::Restart(node) | Act::Resume(node)) = *repair else { return false };
+    let engine = model.engine();
+    let hit = |action: &Action| match (&action.act, repair) {
+        (Act::Crash(hit), Act::Restart(_)) | (Act::Pause(hit), Act::Resume(_)) => {
+            Some(*hit).filter(|hit| *hit == node || engine.is_internal(*hit, node))
+        }
+        _ => None,
+    };
+    let applied = engine.tape().actions().iter().take(model.position().actions);
+    applied.rev().find_map(hit).is_some_and(|hit| hit != node)
+}
+
+/// Returns a button for each repair that the open protocol needs now, unless one of its commands does the same.
+pub fn named_repairs(model: &Model) -> Vec<HandButton> {
+    if !model.features().has_dots {
+        return Vec::new();
+    }
+    let commands = model.run_kind().commands(model);
+    let needed = repairs(model).filter(|act| commands.iter().all(|it| it.act.as_ref() != Some(act)));
+    let button = |act| HandButton {
+        text: protocol::edits::repair_label(model, &act),
+        msg: Some(Msg::Act(act)),
+        is_cut: None,
+    };
+    needed.map(button).collect()
+}
+
+/// Returns the buttons for the open protocol's own commands, such as *Write*.
+pub fn commands(model: &Model) -> Vec<HandButton> {
+    let mut commands = model.run_kind().commands(model);
+    commands.retain(|it| it.act.as_ref().is_none_or(|act| protocol_task::allows(model, act)));
+    let commands = commands.into_iter();
+    commands.map(|it| HandButton { text: it.label, msg: it.act.map(Msg::Act), is_cut: None }).collect()
+}
+
+/// Applies `acts` at the displayed time, as one undo step. If the run has ended and cannot continue, they would
+/// have no effect, so they are applied right after the last recorded action instead.
+pub fn apply(model: &mut Model, acts: &[Act]) {
+    super::kind::apply(model, acts);
+}
+
+pub(super) fn apply_to_scene(model: &mut Model, acts: &[Act]) {
+    // A change of settings that is still being simulated is a separate step.
+    model.finish_rerun();
+    model.change_run(ChangeKind::Edit, |model| record(model, acts));
+}
+
+fn record(model: &mut Model, acts: &[Act]) {
+    let has_ended = is_at_end(model) && !model.is_guided() && !acts.is_empty();
+    if has_ended {
+        let done = model.engine().tape().actions();
+        let last = Position { turn: done.last().map_or(0, |it| it.after_turn), actions: done.len() };
+        model.update(Msg::Pause);
+        model.seek(last);
+    }
+    for act in acts {
+        model.update(Msg::Act(act.clone()));
+    }
+    if !model.is_guided() && !acts.is_empty() {
+        model.change_session(Session::drop_later_actions);
+        effect::record_status(model);
+    }
+    if has_ended {
+        let says = std::mem::take(&mut model.status);
+        run_to_end(model);
+        model.status = says;
+    }
+}

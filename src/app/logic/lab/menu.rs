@@ -1,0 +1,154 @@
+//! The Lab's gallery: a card for each protocol, and a menu of all scenes and lessons in course order.
+
+use lightcone_course::lesson::syllabus::{self, Part, Topic};
+use lightcone_course::{protocols, scenes};
+use lightcone_words::{say, translate};
+
+use crate::Model;
+use crate::logic::address::route::Route;
+use crate::logic::queries;
+use crate::logic::queries::controls::LOG;
+use crate::logic::queries::subject::Subject;
+use crate::state::titles;
+
+/// IDs of the scenes in the menu's first group.
+const FEATURED: [&str; 6] = ["debris", "clock-sync", "telemetry", "logical-clocks", "shop", "thruster"];
+/// IDs of the scenes listed directly after the featured ones, even if a lesson uses them.
+const UNGUIDED: [&str; 2] = ["switches", "sandbox"];
+
+/// The value of [`chosen`] while a protocol is open. The protocol's own ID may also be that of a scene.
+const PROTOCOL: &str = "protocol";
+
+/// An entry of the gallery that has a thumbnail and an [`address`].
+pub struct Card {
+    /// The ID of the protocol or scene.
+    pub id: &'static str,
+    /// The name, which is also the Lab's title once the card is chosen.
+    pub title: &'static str,
+    /// A one-line description.
+    pub summary: &'static str,
+    /// Whether the Lab is showing this entry.
+    pub is_current: bool,
+}
+
+/// A menu group: its heading, and the ID and name of each entry.
+pub type Group = (&'static str, Vec<(String, String)>);
+
+/// Returns the groups of the menu.
+pub fn groups(model: &Model) -> Vec<Group> {
+    let mut rest = queries::header(model).scenes.options;
+    // A legacy scene is listed only while a link has put it on screen.
+    let is_listed = |id: &str| !scenes::is_legacy(id) || id == chosen(model) && lesson(id).is_none();
+    rest.retain(|(id, _)| {
+        !FEATURED.contains(&id.as_str()) && !UNGUIDED.contains(&id.as_str()) && is_listed(id)
+    });
+    let of_part = |part: &Part| {
+        let mut entries = Vec::new();
+        for topic in part.topics {
+            entries.extend(lesson(topic.id).map(|_| (topic.id.to_owned(), titles::term(topic).to_owned())));
+            entries.extend(rest.extract_if(.., |(id, _)| {
+                scenes::find(id).is_some_and(|scene| scene.lesson_id() == topic.id)
+            }));
+        }
+        (titles::part(part), entries)
+    };
+    let mut groups: Vec<Group> = syllabus::PARTS.iter().map(of_part).collect();
+    let unguided = UNGUIDED.into_iter().filter_map(scenes::find);
+    let unguided = unguided.map(|scene| (scene.id.to_owned(), name(scene).to_owned()));
+    groups.insert(0, (say!("controls.free-play"), unguided.chain(rest).collect()));
+    groups.insert(0, featured());
+    for (id, name) in groups.iter_mut().flat_map(|(_, entries)| entries) {
+        if let Some(scene) = scenes::find(id) {
+            *name = scenes::RunSpec::of(scene).title_with_omission(name);
+        }
+    }
+    groups
+}
+
+/// Returns the gallery's cards: the user's drawing, the satellites, the shop and the protocols.
+pub fn cards(model: &Model) -> Vec<Card> {
+    let examples = [
+        (&scenes::debris::SCENE, say!("lab.satellites-summary")),
+        (scenes::OF_LAB, say!("lab.shop-summary")),
+    ];
+    let examples = examples.map(|(scene, summary)| Card {
+        id: scene.id,
+        title: name(scene),
+        summary,
+        is_current: chosen(model) == scene.id,
+    });
+    let current = model.run_heading().map(|heading| heading.id);
+    let card = |heading: &protocols::Heading| Card {
+        id: heading.id,
+        title: translate(heading.title),
+        summary: translate(heading.summary),
+        is_current: current == Some(heading.id),
+    };
+    let drawing = protocols::heading(scenes::drawing::ID).map(card);
+    drawing.into_iter().chain(examples).chain(protocols::headings().iter().map(card)).collect()
+}
+
+/// Returns the URL fragment that opens the card `id`.
+pub fn address(id: &str) -> String {
+    if id == scenes::drawing::ID { Route::Draw(None).to_fragment() } else { format!("#home/{id}") }
+}
+
+fn featured() -> Group {
+    let scenes = FEATURED.into_iter().filter_map(scenes::find);
+    (say!("lab.featured"), scenes.map(|scene| (scene.id.to_owned(), name(scene).to_owned())).collect())
+}
+
+fn name(scene: &'static scenes::Scene) -> &'static str {
+    match scene.id {
+        "clock-sync" => say!("lab.four-satellites"),
+        "telemetry" => say!("lab.all-satellites"),
+        "switches" => say!("lab.shop"),
+        id if FEATURED.contains(&id) || UNGUIDED.contains(&id) => titles::scene(scene),
+        // The menu lists a lesson's main scene under the lesson's topic.
+        id if id == scene.lesson_id() => {
+            syllabus::find(id).map_or_else(|| titles::scene(scene), titles::term)
+        }
+        _ => titles::scene(scene),
+    }
+}
+
+/// Returns the title of the current protocol, scene or log. A lesson's program is named after the lesson.
+pub fn title(model: &Model) -> String {
+    match Subject::of(model).scene() {
+        Some(scene) if !model.features().is_standalone => {
+            let name = shown_lesson(model).map_or_else(|| name(scene), titles::term);
+            model.session.spec().title_with_omission(name)
+        }
+        _ => model.title().to_owned(),
+    }
+}
+
+/// Returns the ID of the selected menu entry.
+pub fn chosen(model: &Model) -> &'static str {
+    match Subject::of(model) {
+        Subject::Log { .. } => LOG,
+        _ if model.features().is_standalone => PROTOCOL,
+        Subject::Scene { .. } | Subject::Sandbox { .. } => {
+            shown_lesson(model).map_or(model.scene().id, |topic| topic.id)
+        }
+    }
+}
+
+/// Returns the lesson that is selected in the menu, if any. The `debris` scene has a separate entry from its
+/// lesson, so showing that scene does not select the lesson.
+fn shown_lesson(model: &Model) -> Option<&'static Topic> {
+    lesson(model.lesson_id()).filter(|_| !model.features().has_own_picture || is_loading(model))
+}
+
+/// Returns whether the selected entry is still waiting for its lesson, which defines the run, to load.
+pub fn is_loading(model: &Model) -> bool {
+    model.page.opening == Some(model.lesson_id()) && !model.has_lesson()
+}
+
+/// Returns the lesson `id` if it has its own menu entry. It has none if the menu lists the lesson's scene
+/// instead.
+pub(crate) fn lesson(id: &str) -> Option<&'static Topic> {
+    let mut own = scenes::HEADINGS.iter().filter(|scene| scene.id == id || scene.lesson_id == id);
+    let has_scene = scenes::heading(id).is_some() && own.any(|scene| !scenes::is_legacy(scene.id));
+    syllabus::topics().find(|topic| topic.id == id && !has_scene)
+}

@@ -1,0 +1,84 @@
+//! The part of the open protocol's run that its diagram shows. The picture, the inspector and the captions
+//! share it, so that they agree on every cone and timestamp.
+
+use std::sync::Arc;
+
+use lightcone_analysis::dots::Dots;
+use lightcone_diagram::EventFilter;
+use lightcone_engine::base::{Duration, EventId, MessageId};
+use lightcone_engine::sim::Trace;
+
+use super::{is_at_end, routine, timeline};
+use crate::logic::lab::rules::predict;
+use crate::logic::lab::{loaded, scenario};
+use crate::state::lab::protocol::{FilterKey, Projection, current};
+use crate::{Model, Panel};
+
+impl Projection {
+    /// Returns the projection of the open protocol's run, if any.
+    pub(crate) fn of(model: &Model) -> Option<Self> {
+        let (open, trace) = (model.protocol.as_ref()?, model.trace());
+        let situation = (model.revision(), model.position(), is_at_end(model), model.view.view_as);
+        // Every timestamp and tooltip asks for the projection, and narrating a large drawing takes long.
+        let known = match &*open.projection.borrow() {
+            Some(it) if it.situation == situation && model.features().follows_drawing => Some(it.key.named),
+            _ => None,
+        };
+        let key = FilterKey {
+            revision: model.revision(),
+            shows_routine: model.page.is_open(Panel::Heartbeats),
+            named: known.unwrap_or_else(|| (loaded::EFFECTS.get().ok()?.named_message)(model)),
+            question: predict::next(model),
+        };
+        let timeline = timeline(model)?;
+        // The extra instant tells an open question from the end of the run.
+        let end = key.question.map_or(timeline.end, |it| it.at + Duration(1));
+        let extent = (trace.len(), trace.nodes());
+        let known = open.projection.borrow().clone().filter(|it| it.key == key);
+        let (whole, filter, keys) = match known {
+            Some(known) if (known.extent, known.situation) == (extent, situation) => return Some(known),
+            Some(known) => (known.whole, known.filter, known.keys),
+            None => {
+                let mut keys = scenario::key_events(model);
+                // A routine message is shown for its effect, which the run before the question lacks.
+                let asked = key.question.and_then(|question| question.sent);
+                let events = Vec::from_iter(keys.iter().map(|key| key.event).chain(asked));
+                let whole = match key.question {
+                    Some(question) => Arc::new(timeline.trace_until(question.before)),
+                    None => Arc::clone(&timeline.trace),
+                };
+                keys.retain(|key| key.event.index() < whole.len());
+                let filter = filter(model, &whole, key.named, &events);
+                (whole, filter, keys.into())
+            }
+        };
+        let dots = dots(trace, &filter);
+        Some(
+            open.projection
+                .borrow_mut()
+                .insert(Self { key, whole, end, filter, keys, dots, extent, situation })
+                .clone(),
+        )
+    }
+}
+
+/// Returns the events to hide in `trace`, a run of the open protocol. The message `named`, the events `keys`
+/// and those in the protocol's `spotlight` stay visible.
+pub(crate) fn filter(
+    model: &Model,
+    trace: &Trace,
+    named: Option<MessageId>,
+    keys: &[EventId],
+) -> EventFilter {
+    if model.page.is_open(Panel::Heartbeats) {
+        return EventFilter::default();
+    }
+    let picks = current(model).map_or(&[][..], |protocol| &protocol.run.picture.spotlight);
+    let is_kept = |event| keys.contains(&event) || picks.iter().any(|pick| pick.is_like(trace, event));
+    routine::filter(trace, model.hidden_labels(), model.engine().setup().nodes.len(), named, &is_kept)
+}
+
+/// Groups the events that `filter` shows into dots.
+pub(crate) fn dots(trace: &Trace, filter: &EventFilter) -> Arc<Dots> {
+    Arc::new(Dots::of(trace, &|event| !filter.hides(event)))
+}

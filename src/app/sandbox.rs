@@ -1,9 +1,0 @@
-//! A user's program in a session: its source, the debugger, submissions, and the runs that it fails or
-//! survives.
-
-pub(crate) mod counterexample;
-pub mod debugger;
-pub(crate) mod program;
-pub mod submission;
-pub mod survived;
-pub mod unrun;

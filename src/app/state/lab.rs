@@ -1,0 +1,14 @@
+//! What the Lab remembers about its run: the open protocol or drawing, the last change, and the undo stack.
+
+pub(crate) mod continued;
+pub(crate) mod debris;
+pub(crate) mod drawing;
+pub(crate) mod edit;
+pub(crate) mod effect;
+pub(crate) mod ending;
+pub(crate) mod predict;
+pub(crate) mod protocol;
+pub(crate) mod replay;
+pub(crate) mod task;
+pub(crate) mod timeline;
+pub(crate) mod undo;

@@ -1,0 +1,102 @@
+//! The state of the open protocol, with what is cached about its run.
+
+use std::cell::RefCell;
+use std::sync::Arc;
+
+use lightcone_analysis::dots::Dots;
+use lightcone_course::protocols::{KeyEvent, Protocol};
+use lightcone_course::scenes::drawing::Plan;
+use lightcone_diagram::EventFilter;
+use lightcone_engine::base::{Duration, MessageId, TrueTime};
+use lightcone_engine::sim::{Position, Trace};
+
+use crate::state::lab::effect::Baselines;
+use crate::state::lab::predict::Question;
+use crate::state::lab::replay::Replay;
+use crate::state::lab::task::OpenTask;
+use crate::state::lab::timeline::Timeline;
+use crate::state::session::revision::Revision;
+use crate::{Model, ViewAs};
+
+/// Everything that decides which events are hidden.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct FilterKey {
+    pub(crate) revision: Revision,
+    pub(crate) shows_routine: bool,
+    /// The message that the sentence about the last change names.
+    pub named: Option<MessageId>,
+    /// The next question of *Predict*, before which the previewed run ends.
+    pub question: Option<Question>,
+}
+
+/// The visible events of a run.
+#[derive(Clone)]
+pub(crate) struct Projection {
+    pub key: FilterKey,
+    /// The trace of the whole run, or of the part before the next question.
+    pub whole: Arc<Trace>,
+    /// The time at which `whole` ends.
+    pub end: TrueTime,
+    /// The hidden events of `whole`.
+    pub filter: EventFilter,
+    /// The key events of the active scenario that are in `whole`.
+    pub keys: Arc<[KeyEvent]>,
+    /// The dots up to the current position.
+    pub dots: Arc<Dots>,
+    /// The numbers of events and nodes that `dots` covers.
+    pub(crate) extent: (usize, usize),
+    /// The situation in which `key.named` was found.
+    pub(crate) situation: Situation,
+}
+
+/// The run, its position, whether that is its end, and the point of view. They determine a drawing's sentences.
+pub(crate) type Situation = (Revision, Position, bool, ViewAs);
+
+/// The longest real time that playback takes from one visible step to the next.
+pub(crate) const MAX_INTERVAL: Duration = Duration::millis(600);
+
+/// The state of the open protocol.
+pub(crate) struct OpenProtocol {
+    pub(crate) protocol: Arc<Protocol>,
+    /// The timeline of the run that was displayed last.
+    pub(crate) timeline: RefCell<Option<(Revision, Arc<Timeline>)>>,
+    /// The visible events of the run that was displayed last.
+    pub(crate) projection: RefCell<Option<Projection>>,
+    /// The handler calls of the run that was explained last, or `None` if its replay differed.
+    pub(crate) replay: RefCell<Option<(Revision, Option<Arc<Replay>>)>>,
+    /// The real time that playback takes from one visible step to the next.
+    pub(crate) interval: Duration,
+    /// The turn at which playback pauses, or `None` if it continues to the end.
+    pub(crate) pause_at: Option<u64>,
+    /// The real time for which playback still waits at a key event, so that its caption can be read.
+    pub(crate) hold: Duration,
+    /// The drawing from which the open one was made by changing its answers, if it was.
+    pub(crate) before_answer: Option<Arc<Plan>>,
+    pub(crate) baselines: Baselines,
+    pub(crate) predict: crate::state::lab::predict::State,
+    /// The lesson step's task that the run belongs to, if any.
+    pub(crate) task: Option<OpenTask>,
+}
+
+impl OpenProtocol {
+    pub(crate) fn new(protocol: Arc<Protocol>) -> Self {
+        Self {
+            protocol,
+            timeline: RefCell::default(),
+            projection: RefCell::default(),
+            replay: RefCell::default(),
+            interval: MAX_INTERVAL,
+            pause_at: None,
+            hold: Duration::ZERO,
+            before_answer: None,
+            baselines: Baselines::default(),
+            predict: crate::state::lab::predict::State::default(),
+            task: None,
+        }
+    }
+}
+
+/// Returns the open protocol, if any.
+pub fn current(model: &Model) -> Option<&Arc<Protocol>> {
+    model.protocol.as_ref().map(|open| &open.protocol)
+}
