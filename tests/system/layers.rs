@@ -1,6 +1,7 @@
 //! Checks the architecture rules that Cargo cannot enforce: the allowed dependencies between packages, and
 //! the layering of modules within a package.
 
+mod app_floors;
 mod app_imports;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -183,7 +184,7 @@ fn page_module_does_not_depend_on_other_session_modules() {
 #[test]
 #[ignore = "slow"]
 fn grading_does_not_depend_on_the_model() {
-    assert_eq!(Imports::of(&files(&["rs"])).chain("hand_in", "model"), None);
+    assert_eq!(Imports::of(&files(&["rs"])).chain("logic::hand_in", "state::model"), None);
 }
 
 #[test]

@@ -93,17 +93,34 @@ impl Imports {
         None
     }
 
+    /// Returns, for each file, the files that define what it uses.
+    pub fn graph(&self) -> BTreeMap<Path, BTreeSet<Path>> {
+        let needed = |(module, paths): (&Path, &Paths)| {
+            (module.clone(), paths.used.iter().filter_map(|path| self.definition(module, path)).collect())
+        };
+        self.0.iter().map(needed).collect()
+    }
+
+    /// Returns each file with a file that defines something which it imports or re-exports.
+    pub fn imported(&self) -> impl Iterator<Item = (&Path, Path)> {
+        self.0.iter().flat_map(move |(module, paths)| {
+            let all = paths.used.iter().chain(paths.imports.values());
+            all.filter_map(move |path| Some((module, self.definition(module, path)?)))
+        })
+    }
+
     /// Returns the shortest chain of dependencies from a file within the module `from` to the file of the module
     /// `to`, if there is one.
     pub fn chain(&self, from: &str, to: &str) -> Option<String> {
-        let starts = self.0.keys().filter(|module| module.first().is_some_and(|it| it == from));
+        let [from, to] = [from, to].map(|module| Path::from_iter(module.split("::").map(str::to_owned)));
+        let starts = self.0.keys().filter(|module| module.starts_with(&from));
         let mut queue = VecDeque::from_iter(starts.map(|module| (module.clone(), module.join("::"))));
-        assert!(!queue.is_empty() && self.0.contains_key(&vec![to.to_owned()]), "a module has moved");
+        assert!(!queue.is_empty() && self.0.contains_key(&to), "a module has moved");
         let mut seen = BTreeSet::new();
         while let Some((module, chain)) = queue.pop_front() {
             for next in self.0[&module].used.iter().filter_map(|path| self.definition(&module, path)) {
                 let chain = format!("{chain} > {}", next.join("::"));
-                if next == [to] {
+                if next == to {
                     return Some(chain);
                 }
                 if seen.insert(next.clone()) {
