@@ -3,6 +3,7 @@
 //! A search is identified by a link to the run whose settings it uses, which is all that a worker needs.
 
 use lightcone_course::explore::searcher;
+use lightcone_course::scenes::RunSpec;
 use lightcone_course::scenes::every_order;
 use lightcone_words::translate;
 
