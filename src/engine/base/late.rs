@@ -57,7 +57,8 @@ macro_rules! late {
 
         /// Registers the value of a `Late` constant, once its code has loaded.
         pub fn $provide() {
-            let value: $kind = $value;
+            // Otherwise the optimiser finds that the slot has one possible value, and calls that directly.
+            let value = std::hint::black_box::<$kind>($value);
             // Not a method of `Late`: code that several split points share would get a chunk of its own.
             $name.slot.with(|slot| slot.set(Some(value)));
             #[cfg(not(target_arch = "wasm32"))]
