@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use lightcone_app::split_points::{extras, lab, lessons, panels, play, step};
+use lightcone_app::split_points::{extras, lab, lessons as load_lessons, panels, play, step};
 use lightcone_course::protocols::rules;
 use lightcone_course::scenes::{loaded, sandbox};
 use lightcone_engine::base::late::{Missing, as_if_split};
@@ -23,7 +23,7 @@ fn every_late_constant_is_registered_by_a_split_point() {
     }
     defined.sort();
     let registered =
-        as_if_split(|| [play, step, lab, panels, lessons, extras].iter().for_each(|load| load()));
+        as_if_split(|| [play, step, lab, panels, load_lessons, extras].iter().for_each(|load| load()));
     // A name that is defined twice fails too, since one registration would hide the lack of the other.
     assert_eq!(defined, Vec::from_iter(BTreeSet::from_iter(registered)));
 }
@@ -35,7 +35,7 @@ fn scene_is_unknown_only_once_all_scenes_have_loaded() {
         assert_eq!(missing(), [Some(Missing::NotLoaded); 3]);
         lab();
         assert_eq!(missing(), [None, Some(Missing::NotLoaded), Some(Missing::NotLoaded)]);
-        lessons();
+        load_lessons();
         assert_eq!(missing(), [None, None, Some(Missing::Unknown)]);
     });
 }
@@ -60,7 +60,7 @@ fn complete_scene_hides_the_puzzles_version_whichever_loads_first() {
         lab();
         let complete = sandbox().expect("the Lab's version");
         assert_ne!(complete, reduced);
-        for load in [step, lessons, step] {
+        for load in [step, load_lessons, step] {
             load();
             assert_eq!(sandbox(), Ok(complete));
         }
