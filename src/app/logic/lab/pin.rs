@@ -17,6 +17,7 @@ use lightcone_words::{say, translate};
 pub use self::difference::Difference;
 use super::{defence, protocol, scenario};
 use crate::logic::comparing::{ComparedRunSource, ComparedRunSpec};
+use crate::state::lab::protocol::OpenProtocol;
 use crate::state::session::Revision;
 use crate::{Model, Panel, View, ViewAs};
 
@@ -136,9 +137,19 @@ impl PinnedRun {
 
     fn start(current: &Model, spec: &Arc<ComparedRunSpec>) -> Option<Self> {
         let mut model = Model::of(spec.of.run(current.session.spec())?, View::default());
-        protocol::attach(&mut model, Arc::clone(protocol::current(current)?));
+        let other = current.protocol.as_ref()?;
+        let mut open = OpenProtocol { is_pinned: true, ..OpenProtocol::new(Arc::clone(&other.protocol)) };
+        if is_current(current) {
+            open.copy_simulations(other, current.revision(), model.revision());
+        }
+        model.protocol = Some(open);
         protocol::show_outcome(&mut model);
         Some(Self { spec: Arc::clone(spec), model, difference: None, names: None })
+    }
+
+    /// Returns the [`protocol::passes`] over the pinned run.
+    pub fn passes(&self) -> usize {
+        protocol::passes(&self.model)
     }
 
     fn copy_view(&mut self, current: &Model) {
@@ -164,7 +175,7 @@ impl PinnedRun {
     /// Returns the first difference between the runs up to the displayed time of `current`, if there is one. A
     /// node's view has none, because it may lie on another lane.
     pub fn difference(&mut self, current: &Model) -> Option<&Difference> {
-        if current.view.view_as != ViewAs::Outside {
+        if current.view.view_as != ViewAs::Outside || is_current(current) {
             return None;
         }
         let shows_routine = current.page.is_open(Panel::Heartbeats);

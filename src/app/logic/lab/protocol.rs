@@ -31,8 +31,8 @@ use super::{drawing, effect, loaded, pacing, scenario};
 use crate::logic::lesson::{protocol_task, tidying};
 use crate::logic::presenter::Presenter;
 use crate::logic::queries::Caption;
-use crate::state::lab::protocol::OpenProtocol;
 pub use crate::state::lab::protocol::current;
+use crate::state::lab::protocol::{OpenProtocol, RunPoint};
 use crate::state::lab::timeline::Timeline;
 use crate::state::session::schedule::{Schedule, Source};
 use crate::state::view::view_of;
@@ -185,6 +185,7 @@ fn timeline(model: &Model) -> Option<Arc<Timeline>> {
     let mut cached = open.timeline.borrow_mut();
     cached.take_if(|(revision, _)| *revision != model.revision());
     let simulate = || {
+        open.count_pass();
         let mut timeline = Timeline::of(&open.protocol, model.spec());
         if scenario::active(model).is_some() {
             timeline.end = timeline.end + SCENARIO_MARGIN;
@@ -244,11 +245,28 @@ pub fn is_at_end(model: &Model) -> bool {
     timeline(model).is_some_and(|it| it.last().turn <= model.position().turn && it.end <= model.shown_now())
 }
 
+fn run_point(model: &Model) -> RunPoint {
+    (model.revision(), model.position(), is_at_end(model))
+}
+
 /// Returns the open protocol's properties at the displayed time.
 pub fn properties(model: &Model) -> Vec<Property> {
-    let check =
-        |protocol: &Arc<Protocol>| protocol.properties(&model.spec(), model.engine(), is_at_end(model));
-    current(model).map(check).unwrap_or_default()
+    let Some(open) = &model.protocol else { return Vec::new() };
+    let point @ (_, _, is_over) = run_point(model);
+    // Many parts of a frame ask, and confirming a missed deadline replays the run.
+    let mut cached = open.properties.borrow_mut();
+    cached.take_if(|(known, _)| *known != point);
+    let check = || {
+        open.count_pass();
+        (point, open.protocol.properties(&model.spec(), model.engine(), is_over))
+    };
+    cached.get_or_insert_with(check).1.clone()
+}
+
+/// Returns how often the open protocol's runs have been simulated, checked or searched for the message to name. This
+/// measures the work that grows with a run.
+pub fn passes(model: &Model) -> usize {
+    model.protocol.as_ref().map_or(0, |open| open.passes.get())
 }
 
 /// Returns whether a property of the open protocol is blocked and none is harmfully violated. A caption that reports a

@@ -1,10 +1,10 @@
 //! The state of the open protocol, with what is cached about its run.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
 use lightcone_analysis::dots::Dots;
-use lightcone_course::protocols::{KeyEvent, Protocol};
+use lightcone_course::protocols::{KeyEvent, Property, Protocol};
 use lightcone_course::scenes::drawing::Plan;
 use lightcone_diagram::EventFilter;
 use lightcone_engine::base::{Duration, MessageId, TrueTime};
@@ -49,8 +49,19 @@ pub(crate) struct Projection {
     pub(crate) situation: Situation,
 }
 
-/// The run, its position, whether that is its end, and the point of view. They determine a drawing's sentences.
-pub(crate) type Situation = (Revision, Position, bool, ViewAs);
+/// A run, its position, and whether that is its end. They determine the verdicts on its properties.
+pub(crate) type RunPoint = (Revision, Position, bool);
+
+/// Everything that decides which message the sentence about the last change names.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct Situation {
+    pub(crate) point: RunPoint,
+    pub(crate) view_as: ViewAs,
+    /// The fault and the number of actions of the change that led to this run, if it is known.
+    pub(crate) change: Option<(Option<&'static str>, usize)>,
+    /// Whether the code that writes the sentence has loaded.
+    pub(crate) is_loaded: bool,
+}
 
 /// The longest real time that playback takes from one visible step to the next.
 pub(crate) const MAX_INTERVAL: Duration = Duration::millis(600);
@@ -64,6 +75,12 @@ pub(crate) struct OpenProtocol {
     pub(crate) projection: RefCell<Option<Projection>>,
     /// The handler calls of the run that was explained last, or `None` if its replay differed.
     pub(crate) replay: RefCell<Option<(Revision, Option<Arc<Replay>>)>>,
+    /// The properties that were checked last.
+    pub(crate) properties: RefCell<Option<(RunPoint, Vec<Property>)>>,
+    /// The number of passes over a run that the caches have not saved.
+    pub(crate) passes: Cell<usize>,
+    /// Whether this is a pinned run, about which no sentence is shown.
+    pub(crate) is_pinned: bool,
     /// The real time that playback takes from one visible step to the next.
     pub(crate) interval: Duration,
     /// The turn at which playback pauses, or `None` if it continues to the end.
@@ -85,6 +102,9 @@ impl OpenProtocol {
             timeline: RefCell::default(),
             projection: RefCell::default(),
             replay: RefCell::default(),
+            properties: RefCell::default(),
+            passes: Cell::new(0),
+            is_pinned: false,
             interval: MAX_INTERVAL,
             pause_at: None,
             hold: Duration::ZERO,
@@ -92,6 +112,30 @@ impl OpenProtocol {
             baselines: Baselines::default(),
             predict: crate::state::lab::predict::State::default(),
             task: None,
+        }
+    }
+
+    /// Counts a pass that simulates or searches a run from its start.
+    pub(crate) fn count_pass(&self) {
+        self.passes.update(|passes| passes + 1);
+    }
+
+    /// Copies what `other` has simulated for its run `from`, which must be the same as this one's run `to`.
+    pub(crate) fn copy_simulations(&mut self, other: &Self, from: Revision, to: Revision) {
+        if let Some((revision, timeline)) = &*other.timeline.borrow()
+            && *revision == from
+        {
+            *self.timeline.get_mut() = Some((to, Arc::clone(timeline)));
+        }
+        if let Some((revision, replay)) = &*other.replay.borrow()
+            && *revision == from
+        {
+            *self.replay.get_mut() = Some((to, replay.clone()));
+        }
+        for (revision, variant, ending) in &*other.baselines.0.borrow() {
+            if *revision == from {
+                self.baselines.0.get_mut().push((to, *variant, ending.clone()));
+            }
         }
     }
 }

@@ -11,15 +11,23 @@ use crate::state::lab::effect::Variant;
 use crate::state::lab::ending::Ending;
 use crate::state::page::Dials;
 
-/// Returns how `variant` of the run ends, or `None` unless a protocol is shown at its end.
+/// The most faults with which a pinned run is repeated. Each needs a simulation, which there only chooses a label.
+const MAX_PINNED_FAULTS: usize = 2;
+
+/// Returns how `variant` of the run ends, or `None` unless a protocol is shown at its end. A pinned run with many
+/// faults has no variants.
 pub(super) fn ending(model: &Model, variant: Variant) -> Option<Ending> {
     let open = model.protocol.as_ref().filter(|_| protocol::is_at_end(model))?;
+    if open.is_pinned && added_faults(model).len() > MAX_PINNED_FAULTS {
+        return None;
+    }
     let revision = model.revision();
     let mut known = open.baselines.0.borrow_mut();
     known.retain(|it| it.0 == revision);
     if let Some((_, _, ending)) = known.iter().find(|it| it.1 == variant) {
         return Some(ending.clone());
     }
+    open.count_pass();
     let ending = simulate(model, variant)?;
     known.push((revision, variant, ending.clone()));
     Some(ending)

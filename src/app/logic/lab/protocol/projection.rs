@@ -8,26 +8,37 @@ use lightcone_diagram::EventFilter;
 use lightcone_engine::base::{Duration, EventId, MessageId};
 use lightcone_engine::sim::Trace;
 
-use super::{is_at_end, routine, timeline};
+use super::{routine, run_point, timeline};
 use crate::logic::lab::rules::predict;
 use crate::logic::lab::{loaded, scenario};
-use crate::state::lab::protocol::{FilterKey, Projection, current};
+use crate::state::lab::protocol::{FilterKey, Projection, Situation, current};
 use crate::{Model, Panel};
 
 impl Projection {
     /// Returns the projection of the open protocol's run, if any.
     pub(crate) fn of(model: &Model) -> Option<Self> {
         let (open, trace) = (model.protocol.as_ref()?, model.trace());
-        let situation = (model.revision(), model.position(), is_at_end(model), model.view.view_as);
-        // Every timestamp and tooltip asks for the projection, and narrating a large drawing takes long.
+        let effects = loaded::EFFECTS.get().ok();
+        let change = model.effect.as_ref().filter(|it| model.session.is_run_of(&it.run));
+        let situation = Situation {
+            point: run_point(model),
+            view_as: model.view.view_as,
+            change: change.map(|it| (it.fault, it.actions)),
+            is_loaded: effects.is_some(),
+        };
+        // Every event's name and timestamp asks for the projection, and finding the message reads the whole trace.
         let known = match &*open.projection.borrow() {
-            Some(it) if it.situation == situation && model.features().follows_drawing => Some(it.key.named),
+            Some(it) if it.situation == situation => Some(it.key.named),
             _ => None,
         };
+        let named = known.unwrap_or_else(|| {
+            open.count_pass();
+            (effects?.named_message)(model)
+        });
         let key = FilterKey {
             revision: model.revision(),
             shows_routine: model.page.is_open(Panel::Heartbeats),
-            named: known.unwrap_or_else(|| (loaded::EFFECTS.get().ok()?.named_message)(model)),
+            named,
             question: predict::next(model),
         };
         let timeline = timeline(model)?;
