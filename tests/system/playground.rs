@@ -4,6 +4,7 @@ mod addresses;
 mod aims;
 mod answers;
 mod arrows;
+mod busy;
 mod captions;
 pub(crate) mod compiled;
 mod controls;

@@ -267,7 +267,10 @@ fn described_fault(model: &Model) -> Option<&'static str> {
         return None;
     }
     let failures_without = |id| Some(baseline::ending(model, Variant::Without(id))?.failures().count());
-    baseline::added_faults(model).into_iter().min_by_key(|id| failures_without(*id))
+    let faults = baseline::added_faults(model);
+    // Each comparison is a simulation, so the search stops at a fault that explains every failure.
+    let culprit = faults.iter().copied().find(|id| failures_without(*id) == Some(0));
+    culprit.or_else(|| faults.into_iter().min_by_key(|id| failures_without(*id)))
 }
 
 fn is_enabled(model: &Model, fault: &str) -> bool {
