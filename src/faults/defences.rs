@@ -94,12 +94,8 @@ const TOPOLOGY: [Defence; 1] = [Defence {
     cost: &[fates::LOOKUP_STARTED, fates::LOOKUP, fates::RESENT, fates::ACKNOWLEDGEMENT],
 }];
 
-const ADMINISTRATOR: [Defence; 1] = [Defence {
-    id: "ask",
-    title: say!("defence.ask"),
-    action: &[fates::RULE_LIFTED],
-    cost: &[fates::ASKED, fates::FILTERED, fates::RATE_LIMIT],
-}];
+const ADMINISTRATOR: [Defence; 1] =
+    [Defence { id: "ask", title: say!("defence.ask"), action: &[fates::RULE_LIFTED], cost: &[fates::ASKED] }];
 
 const HOMOGENEOUS: [Defence; 1] = [Defence {
     id: "negotiate",

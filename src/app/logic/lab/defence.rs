@@ -4,12 +4,11 @@ use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::{Duration, MessageId};
 use lightcone_engine::sim::{Settings, Tape, Trace};
 use lightcone_faults::defences::{self, DEFENCE_DIAL, Defence, TIMEOUT_DIAL};
-use lightcone_faults::{fates, ids};
+use lightcone_faults::ids;
 use lightcone_words::{say, translate};
 
 use super::{fit, protocol};
 use crate::Model;
-use crate::logic::queries::agencies;
 use crate::logic::queries::controls::Choices;
 use crate::state::session::Change;
 
@@ -35,28 +34,11 @@ pub fn row(model: &Model, fault: &str) -> Option<Row> {
 /// Returns the menu of defences against `fault`. Each option's value is that of the dial.
 pub fn choices(model: &Model, fault: &str) -> Choices {
     let all = defences::of(fault).map_or(&[][..], |menu| menu.defences);
-    let titles =
-        [say!("defence.unused").to_owned()].into_iter().chain(all.iter().map(|it| title(model, fault, it)));
+    let titles = [say!("defence.unused")].into_iter().chain(all.iter().map(|it| translate(it.title)));
     Choices {
-        options: titles.enumerate().map(|(value, title)| (value.to_string(), title)).collect(),
+        options: titles.enumerate().map(|(value, title)| (value.to_string(), title.to_owned())).collect(),
         chosen: value(model.session.spec(), fault).to_string(),
     }
-}
-
-/// Returns the translated name of `defence`. A request to an administrator names the owner of the rule.
-pub(super) fn title(model: &Model, fault: &str, defence: &Defence) -> String {
-    let owner = if fault == ids::ADMINISTRATOR { rule_owner(model) } else { None };
-    owner.map_or_else(|| translate(defence.title).to_owned(), |agency| say!("defence.ask-agency", agency))
-}
-
-/// Returns the agency whose rules reject messages in the whole run, if there is exactly one.
-fn rule_owner(model: &Model) -> Option<&'static str> {
-    let trace = protocol::whole_trace(model)?;
-    let rejected = trace.fates().filter(|it| [fates::FILTERED, fates::RATE_LIMIT].contains(&it.effect));
-    let receivers = Vec::from_iter(rejected.map(|it| trace.receiver(it.message)));
-    let mut owners = agencies::agencies(model);
-    owners.retain(|agency| agency.nodes.iter().any(|node| receivers.contains(node)));
-    if let [only] = &owners[..] { Some(only.name) } else { None }
 }
 
 fn dial(fault: &str, id: &str) -> String {
@@ -88,9 +70,9 @@ pub fn choose(model: &mut Model, fault: &str, value: i64) {
     let name = match menu.chosen(value) {
         Some(defence) => {
             settings.dials.insert(dial(fault, DEFENCE_DIAL), value);
-            title(model, fault, defence)
+            translate(defence.title)
         }
-        None => say!("defence.unused").to_owned(),
+        None => say!("defence.unused"),
     };
     if run.set(settings).is_err() {
         return;

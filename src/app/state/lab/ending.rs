@@ -16,7 +16,7 @@ pub(crate) struct Ending {
     /// The number of messages sent, not counting an attacker's.
     pub messages: usize,
     /// The labels of the decisions that the nodes made, without their numbers.
-    pub decisions: Vec<String>,
+    decisions: Vec<String>,
 }
 
 impl Ending {
@@ -34,6 +34,16 @@ impl Ending {
     /// Returns whether every property holds.
     pub(crate) const fn is_success(&self) -> bool {
         self.unmet.is_empty()
+    }
+
+    /// Returns whether the protocol has finished its job, rightly or wrongly.
+    pub(crate) fn is_complete(&self) -> bool {
+        self.unmet.iter().all(Property::is_violated)
+    }
+
+    /// Returns the first decision in `trace`, which is another run's, that no node makes in this run.
+    pub(crate) fn other_decision(&self, trace: &Trace) -> Option<EventId> {
+        decisions(trace).find(|event| self.decisions.iter().all(|it| it != trace.label_word(*event)))
     }
 
     /// Returns whether the property with the given ID holds.
@@ -58,6 +68,6 @@ impl Ending {
 }
 
 /// Iterates over the events at which a node makes an irrevocable decision.
-pub(crate) fn decisions(trace: &Trace) -> impl Iterator<Item = EventId> {
+fn decisions(trace: &Trace) -> impl Iterator<Item = EventId> {
     trace.events().filter(|event| trace.kind(*event) == EventKind::Decide)
 }

@@ -14,7 +14,7 @@ const DRAWINGS: [(&str, &str); 2] =
     [("checkout", include_str!("../drawings/checkout.txt")), ("chat", include_str!("../drawings/chat.txt"))];
 
 /// Opens a protocol, or one of [`DRAWINGS`].
-fn opened(id: &str) -> Model {
+pub(super) fn opened(id: &str) -> Model {
     let mut model = Model::new(scenes::OPENING);
     model.dispatch(Msg::Guide(LessonMsg::Calm(true)));
     if let Some((_, source)) = DRAWINGS.iter().find(|it| it.0 == id) {
@@ -27,13 +27,13 @@ fn opened(id: &str) -> Model {
     model
 }
 
-fn without(id: &str, fault: &str) -> Model {
+pub(super) fn without(id: &str, fault: &str) -> Model {
     let mut model = opened(id);
     flip(&mut model, fault, false);
     model
 }
 
-fn sentence(model: &Model) -> String {
+pub(super) fn sentence(model: &Model) -> String {
     if drawing::current(model).is_some() { effect::change_to_drawing(model) } else { effect::sentence(model) }
         .unwrap_or_default()
 }
@@ -59,8 +59,6 @@ fn a_row_appears_only_under_a_switch_that_the_user_turned_off() {
     assert_eq!(defence::choices(&model, "secure").options.len(), 4);
     assert_eq!(defence::row(&model, "transport-cost").unwrap().remedy, Some("Batch requests"));
     assert!(defence::row(&without("chat", "latency"), "latency").unwrap().remedy.is_some());
-    flip(&mut model, "latency", true);
-    assert!(sentence(&model).contains("Make fewer round trips."), "{}", sentence(&model));
 }
 
 #[test]

@@ -1,14 +1,14 @@
 //! Words the consequence of one fault for a finished protocol, by comparing the run with and without it.
 
 use lightcone_course::protocols::{Cost, Property, unaffected_majority};
-use lightcone_engine::base::{Duration, EventId};
+use lightcone_engine::base::Duration;
 use lightcone_words::say;
 
 use super::baseline;
 use super::story::{Story, rounded};
 use crate::Model;
 use crate::state::lab::effect::Variant;
-use crate::state::lab::ending::{Ending, decisions};
+use crate::state::lab::ending::Ending;
 use crate::state::titles;
 
 /// The smallest delay of a protocol's result that is worth reporting.
@@ -83,8 +83,7 @@ impl Comparison {
     /// Describes a run in which all properties hold.
     fn survival(&self, model: &Model, story: &Story<'_>, what: &str) -> String {
         let trace = model.trace();
-        let is_new = |event: &EventId| self.without.decisions.iter().all(|it| it != trace.label_word(*event));
-        if let Some(event) = decisions(trace).find(is_new) {
+        if let Some(event) = self.without.other_decision(trace) {
             let node = trace.shown_name(trace.node(event));
             return say!("effect.other-outcome", what, node, decision = trace.spoken_label(event));
         }

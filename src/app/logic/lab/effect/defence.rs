@@ -1,13 +1,15 @@
 //! Says what a defence did, cured and cost, by comparing the defended, the undefended and the fault-free run.
 
+mod limit;
+
 use std::collections::BTreeSet;
 
 use lightcone_course::protocols::Property;
 use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{FateEntry, Trace};
 use lightcone_faults::defences::Defence;
-use lightcone_faults::{fates, ids};
-use lightcone_words::say;
+use lightcone_faults::fates;
+use lightcone_words::{say, translate};
 
 use super::baseline;
 use super::story::rounded;
@@ -16,7 +18,7 @@ use crate::logic::lab::defence;
 use crate::state::lab::effect::Variant;
 use crate::state::lab::ending::Ending;
 
-/// The greatest length of the sentence in characters, above which it omits the defence's general limit.
+/// The greatest length of the sentence in characters, above which it omits the defence's limit.
 const MAX_LENGTH: usize = 200;
 /// The smallest difference in time that is worth reporting.
 const MIN_DELAY: Duration = Duration::millis(1);
@@ -36,7 +38,7 @@ macro_rules! counted {
 pub(super) fn sentence(model: &Model, fault: &'static str) -> Option<String> {
     let chosen = defence::chosen(model.session.spec(), fault)?;
     let work = Work { trace: model.trace(), fault, defence: chosen };
-    let name = defence::title(model, fault, chosen);
+    let name = translate(chosen.title);
     let ending = |variant| baseline::ending(model, variant);
     let (Some(defended), Some(undefended), Some(free)) =
         (ending(Variant::All), ending(Variant::Undefended(fault)), ending(Variant::Without(fault)))
@@ -46,64 +48,82 @@ pub(super) fn sentence(model: &Model, fault: &'static str) -> Option<String> {
             None => say!("defence.nothing-yet", name),
         });
     };
+    let (outcome, failure) = outcome(work.trace, &defended, &undefended, &free);
     let mut parts = vec![
         work.action()
             .map_or_else(|| say!("defence.nothing", name), |action| say!("defence.action", name, action)),
-        outcome(&defended, &undefended, &free),
+        outcome,
     ];
-    // The delay is what remains of the fault's, so it is left out if the outcome already reports a gain in time.
-    let delay = if later(&undefended, &defended).is_some() { None } else { later(&defended, &free) };
-    let delay = delay.map(|time| say!("defence.cost.delay", time = rounded(time)));
+    // Both runs have the fault, so its own delay is not billed to the defence.
+    let delay = later(&defended, &undefended).map(|time| say!("defence.cost.delay", time = rounded(time)));
     let costs = Vec::from_iter(work.costs().into_iter().chain(delay));
     if !costs.is_empty() {
         parts.push(say!("defence.cost", costs = costs.join(", ")));
     }
-    let (text, limit) = (parts.join(" "), work.limit());
-    let fits = text.chars().count() + limit.chars().count() < MAX_LENGTH;
-    Some(if fits { format!("{text} {limit}") } else { text })
+    // After a failure, a limit reads as its reason.
+    let limit = match failure {
+        Some(failure) if free.shares(failure) => None,
+        Some(failure) => work.reason(failure).map(str::to_owned),
+        None => Some(work.limit()),
+    };
+    let text = parts.join(" ");
+    Some(match limit {
+        Some(limit) if text.chars().count() + limit.chars().count() < MAX_LENGTH => format!("{text} {limit}"),
+        _ => text,
+    })
 }
 
 /// Compares the properties. Harm that the defence has added comes first, and a cure needs a failure without it.
-fn outcome(defended: &Ending, undefended: &Ending, free: &Ending) -> String {
+/// Also returns the failure that the sentence names, if any.
+fn outcome<'a>(
+    trace: &Trace,
+    defended: &'a Ending,
+    undefended: &Ending,
+    free: &Ending,
+) -> (String, Option<&'a Property>) {
     // A property that was violated and is now only blocked has not got worse.
     let is_new = |it: &Property| undefended.failures().all(|other| other.id != it.id);
     let is_worse = |it: &&Property| is_new(it) || !it.is_blocked && !undefended.shares(it);
     let cured = undefended.failures().find(|it| defended.holds(it.id)).map(|it| it.name);
     if let Some(worse) = defended.failures().find(is_worse) {
         let name = worse.name;
-        return match (cured, worse.is_blocked) {
+        let text = match (cured, worse.is_blocked) {
             (Some(cured), true) => say!("defence.cured-but-blocked", cured, name),
             (Some(cured), false) => say!("defence.cured-but-violated", cured, name),
             (None, true) => say!("defence.worse-blocked", name),
             (None, false) => say!("defence.worse-violated", name),
         };
+        return (text, Some(worse));
     }
-    match (cured, defended.failures().next()) {
+    let failure = defended.failures().next();
+    let text = match (cured, failure) {
         (Some(cured), Some(left)) => say!("defence.cured-but-fails", cured, name = left.name),
         (Some(cured), None) => say!("defence.cured", cured),
         (None, Some(left)) if !undefended.shares(left) => say!("defence.only-blocked", name = left.name),
         (None, Some(left)) if free.shares(left) => say!("defence.other-cause", name = left.name),
         (None, Some(left)) => say!("defence.still-fails", name = left.name),
         (None, None) if undefended.failures().next().is_some() => say!("defence.undecided").to_owned(),
-        (None, None) if defended.decisions.iter().any(|it| !undefended.decisions.contains(it)) => {
-            say!("defence.other-outcome").to_owned()
-        }
-        (None, None) => timing(defended, undefended),
+        (None, None) => without_failure(trace, defended, undefended),
+    };
+    (text, failure)
+}
+
+/// Compares two runs in which no property fails. `trace` is that of the defended one.
+fn without_failure(trace: &Trace, defended: &Ending, undefended: &Ending) -> String {
+    if let Some(event) = undefended.other_decision(trace) {
+        let node = trace.shown_name(trace.node(event));
+        return say!("defence.other-outcome", node, decision = trace.spoken_label(event));
+    }
+    match defended.cost.zip(later(undefended, defended)) {
+        Some((cost, time)) => say!("defence.sooner", milestone = cost.milestone, time = rounded(time)),
+        None => say!("defence.needless").to_owned(),
     }
 }
 
-fn timing(defended: &Ending, undefended: &Ending) -> String {
-    let milestone = defended.cost.map_or("", |cost| cost.milestone);
-    match (later(defended, undefended), later(undefended, defended)) {
-        (Some(time), _) => say!("defence.slower", milestone, time = rounded(time)),
-        (_, Some(time)) => say!("defence.sooner", milestone, time = rounded(time)),
-        (None, None) => say!("defence.needless").to_owned(),
-    }
-}
-
-/// Returns by how much the protocol's result comes later in `run` than in `other`, if it does.
+/// Returns by how much the protocol's result comes later in `run` than in `other`, if it does. The result of `other`
+/// may be wrong, but must be complete.
 fn later(run: &Ending, other: &Ending) -> Option<Duration> {
-    if !run.is_success() || !other.is_success() {
+    if !run.is_success() || !other.is_complete() {
         return None;
     }
     let (own, other) = run.cost.zip(other.cost)?;
@@ -157,7 +177,6 @@ impl Work<'_> {
     }
 
     fn costs(&self) -> Vec<String> {
-        let dropped = self.messages(fates::FILTERED) + self.messages(fates::RATE_LIMIT);
         let cost = |effect: &&'static str| match *effect {
             fates::RESENT => counted!(self.times(effect), "defence.cost.resend", "defence.cost.resends"),
             fates::ACKNOWLEDGEMENT => counted!(self.times(effect), "defence.cost.ack", "defence.cost.acks"),
@@ -171,34 +190,9 @@ impl Work<'_> {
             fates::HANDSHAKE_STARTED => {
                 counted!(self.times(effect), "defence.cost.handshake", "defence.cost.handshakes")
             }
-            fates::FILTERED => counted!(dropped, "defence.cost.dropped-one", "defence.cost.dropped"),
+            fates::ASKED => counted!(self.times(effect), "defence.cost.request", "defence.cost.requests"),
             _ => None,
         };
         self.defence.cost.iter().filter_map(cost).collect()
-    }
-
-    /// Names a limit that the trace shows, or else the defence's general one.
-    fn limit(&self) -> String {
-        let is_repeated = |message: &_| self.trace.arrivals(*message).len() > 1;
-        let repeated =
-            BTreeSet::from_iter(self.entries(fates::RESENT).map(|it| it.message).filter(is_repeated));
-        if let Some(limit) = counted!(repeated.len(), "defence.limit.duplicate", "defence.limit.duplicates") {
-            return limit;
-        }
-        let limit = match (self.fault, self.defence.id) {
-            _ if self.times(fates::TIMED_OUT) > 0 => say!("defence.limit.closed"),
-            (ids::RELIABLE, "retransmit") => say!("defence.limit.retransmit"),
-            (ids::RELIABLE, _) => say!("defence.limit.tcp"),
-            (ids::BANDWIDTH, _) => say!("defence.limit.priority"),
-            (ids::SECURE, "tag" | "counter") if self.times(fates::BAD_TAG) > 0 => {
-                say!("defence.limit.not-resent")
-            }
-            (ids::SECURE, "tag") => say!("defence.limit.tag"),
-            (ids::SECURE, _) => say!("defence.limit.attacker"),
-            (ids::TOPOLOGY, _) => say!("defence.limit.discovery"),
-            (ids::ADMINISTRATOR, _) => say!("defence.limit.ask"),
-            _ => say!("defence.limit.negotiate"),
-        };
-        limit.to_owned()
     }
 }
