@@ -4,12 +4,13 @@
 //! derived from the tape and its trace, and is recorded again for every change. [`Schedule::by_time`] and
 //! [`Schedule::by_event`] choose what the actions are tied to.
 
+mod notice;
 mod recorder;
 mod tracked;
 
 use lightcone_diagram::is_left_out;
 use lightcone_engine::base::{Duration, EventId, MessageId, TrueTime};
-use lightcone_engine::sim::{Act, Action, EventKind, MessageRef, Tape, Trace};
+use lightcone_engine::sim::{Act, Action, Engine, EventKind, MessageRef, Tape, Trace};
 
 pub(crate) use self::recorder::{Goal, Recorded, Recorder};
 use self::tracked::TrackedEvent;
@@ -36,6 +37,8 @@ pub(crate) struct Intervention {
     anchor: Anchor,
     /// The send event of the message that `act` names, whose number may change.
     message: Option<TrackedEvent>,
+    /// The sentence to show if the action is removed because its dot no longer exists.
+    notice: Option<String>,
 }
 
 #[derive(Clone)]
@@ -60,6 +63,8 @@ enum Anchor {
 pub(crate) struct Source<'a> {
     pub trace: &'a Trace,
     pub hidden: &'a [String],
+    /// The same run at the moment on screen, which gives its messages their labels.
+    pub engine: &'a Engine,
 }
 
 impl Schedule {
@@ -74,7 +79,15 @@ impl Schedule {
                 let at = trace.turn_at(*turn);
                 let anchor = Anchor::Near(simultaneous(trace, at, *turn).count());
                 let (act, index) = (act.clone(), Some(index));
-                interventions.push(Intervention { act, at, turn: *turn, index, anchor, message: None });
+                interventions.push(Intervention {
+                    act,
+                    at,
+                    turn: *turn,
+                    index,
+                    anchor,
+                    message: None,
+                    notice: None,
+                });
             }
         }
         Self { preamble: tape.treason().actions().to_vec(), interventions }
@@ -134,7 +147,15 @@ impl Schedule {
     /// Adds `act`, which applies as soon as a message with its target's number is sent.
     pub(crate) fn add_by_number(&mut self, act: Act) {
         let (at, anchor) = (TrueTime::ZERO, Anchor::Near(0));
-        self.interventions.push(Intervention { act, at, turn: 0, index: None, anchor, message: None });
+        self.interventions.push(Intervention {
+            act,
+            at,
+            turn: 0,
+            index: None,
+            anchor,
+            message: None,
+            notice: None,
+        });
     }
 
     /// Makes the losses and delays follow their messages in `trace`, even if those are renumbered. A lesson's own
@@ -156,14 +177,17 @@ impl Source<'_> {
     pub(crate) fn at_time(self, act: Act, turn: u64, at: TrueTime) -> Intervention {
         let message = self.track_message(&act);
         let anchor = Anchor::Time(turns_at(self.trace, at, turn));
-        Intervention { act, at, turn, index: None, anchor, message }
+        Intervention { act, at, turn, index: None, anchor, message, notice: None }
     }
 
     /// Returns a new intervention that applies `act` directly after `turn`.
     pub(crate) fn after_turn(self, act: Act, turn: u64) -> Intervention {
         let timed = self.at_time(act, turn, self.trace.turn_at(turn));
         match self.track_turn(turn) {
-            Some(event) => Intervention { anchor: Anchor::After(event), ..timed },
+            Some((event, tracked)) => {
+                let notice = self.notice(&timed.act, event);
+                Intervention { anchor: Anchor::After(tracked), notice, ..timed }
+            }
             None => timed,
         }
     }
@@ -172,9 +196,10 @@ impl Source<'_> {
     pub(crate) fn before_turn(self, act: Act, turn: u64) -> Intervention {
         let previous = turn.saturating_sub(1);
         match self.track_turn(turn) {
-            Some(event) => {
+            Some((event, tracked)) => {
+                let notice = self.notice(&act, event);
                 let timed = self.at_time(act, previous, self.trace.turn_at(previous));
-                Intervention { anchor: Anchor::Before(event), ..timed }
+                Intervention { anchor: Anchor::Before(tracked), notice, ..timed }
             }
             None => self.after_turn(act, turn),
         }
@@ -229,7 +254,7 @@ impl Source<'_> {
     }
 
     /// Tracks the event that says most about `turn`. Returns `None` if no node handled an input in it.
-    fn track_turn(self, turn: u64) -> Option<TrackedEvent> {
+    fn track_turn(self, turn: u64) -> Option<(EventId, TrackedEvent)> {
         const BY_RANK: [EventKind; 4] =
             [EventKind::Decide, EventKind::Local, EventKind::Send, EventKind::Receive];
         let rank = |event: &EventId| {
@@ -238,11 +263,14 @@ impl Source<'_> {
         };
         let trigger = own_events(self.trace, turn).next()?;
         let event = own_events(self.trace, turn).min_by_key(rank)?;
-        Some(TrackedEvent::of(self.trace, event).or_cause(self.trace, trigger))
+        Some((event, TrackedEvent::of(self.trace, event).or_cause(self.trace, trigger)))
     }
 
     fn track_message(self, act: &Act) -> Option<TrackedEvent> {
-        Some(TrackedEvent::of(self.trace, self.trace.sent(self.message_of(act)?)?))
+        let sent = self.trace.sent(self.message_of(act)?)?;
+        let mut tracked = TrackedEvent::of(self.trace, sent);
+        tracked.label = self.drawn_label(sent).unwrap_or_default();
+        Some(tracked)
     }
 
     fn message_of(self, act: &Act) -> Option<MessageId> {

@@ -430,13 +430,11 @@ impl Intervention {
         say!("whole.what-you-did-at", at = self.at.since_epoch(), why)
     }
 
-    fn explain_absence(mut self) -> String {
-        let (is_on_message, at) = (self.message.is_some(), self.at.since_epoch());
-        match self.tracked().next() {
-            Some(event) if event.label.is_empty() => say!("edits.undone-at", at),
-            Some(event) if is_on_message => say!("network.move-undone", label = event.label),
-            Some(event) => say!("edits.undone", node = event.node, label = event.label),
-            None => say!("edits.undone-at", at),
+    fn explain_absence(self) -> String {
+        match (self.notice, self.message) {
+            (Some(notice), _) => notice,
+            (None, Some(sent)) if !sent.label.is_empty() => say!("network.move-undone", label = sent.label),
+            (None, _) => say!("edits.undone-at", at = self.at.since_epoch()),
         }
     }
 }

@@ -6,8 +6,6 @@ use lightcone_engine::sim::{EventKind, MessageRef, Trace};
 /// An event that is being searched for while a run is recorded.
 #[derive(Clone)]
 pub(super) struct TrackedEvent {
-    /// The event's node, as the user knows it.
-    pub node: String,
     /// The event's label, as the user knows it.
     pub label: String,
     /// Descriptions of the event, from the strictest to the loosest.
@@ -69,13 +67,7 @@ impl Pattern {
 
 impl TrackedEvent {
     fn undescribed(trace: &Trace, event: EventId) -> Self {
-        Self {
-            node: trace.shown_name(trace.node(event)).to_owned(),
-            label: trace.spoken_label(event),
-            descriptions: Vec::new(),
-            in_use: 1,
-            examined: 0,
-        }
+        Self { label: trace.spoken_label(event), descriptions: Vec::new(), in_use: 1, examined: 0 }
     }
 
     /// Tracks the sending of the message `name` in a run that is simulated only once, so that all descriptions are
