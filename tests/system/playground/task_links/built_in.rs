@@ -93,3 +93,41 @@ fn instruction_points_only_to_where_the_allowed_faults_are() {
         assert_eq!(["message", "dot"].map(|it| says.contains(it)), expected, "{protocol}: {says}");
     }
 }
+
+#[test]
+fn failed_attempt_at_raft_gets_its_reason() {
+    let runs: [(&[Tap], &str); 3] = [
+        (&[Dot("Crash", ("Lyra", "ack 1", 0))], "No server crashes after the first commit"),
+        (
+            &[Dot("Crash", ("Lyra", "ack 1", 0)), Dot("Crash", ("Vega", "commits", 0))],
+            "No server wins an election after Vega crashes",
+        ),
+        (
+            &[
+                Dot("Crash", ("Orion", "ack 2", 0)),
+                Dot("Restart Orion", ("Orion", "crash", 0)),
+                Dot("Crash", ("Vega", "commits", 1)),
+                Dot("Restart Vega", ("Vega", "crash", 0)),
+            ],
+            "Lyra is the latest leader, and never lost its log.",
+        ),
+    ];
+    for (taps, expected) in runs {
+        let mut model = opened_task(task_link::built_in_id("raft").expect("a task"));
+        perform(&mut model, taps);
+        let verdict = protocol_task::attempt(&model).expect("a task").verdict;
+        assert!(verdict.contains(expected), "{verdict}");
+    }
+}
+
+#[test]
+fn lease_task_is_solved_by_resuming_after_the_read_as_its_hint_says() {
+    for (resumption, solves) in [(("Storage", "is 0", 1), true), (("Lock", "<", 1), false)] {
+        let mut model = opened_task(task_link::built_in_id("lease").expect("a task"));
+        perform(&mut model, &[Dot("Pause", ("Kourou", "<is 0", 0)), Dot("Resume", resumption)]);
+        assert_eq!(is_solved(&model), solves, "{resumption:?}");
+        assert!(
+            protocol_task::brief(&model).expect("a task").hints[0].contains("after the new one has read")
+        );
+    }
+}

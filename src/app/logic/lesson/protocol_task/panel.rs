@@ -6,7 +6,7 @@ use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Act, Engine, MessageRef};
 use lightcone_words::say;
 
-use super::current;
+use super::{current, reason};
 use crate::logic::address::task_link;
 use crate::logic::lab::protocol::{self, edits};
 use crate::logic::lesson::plain;
@@ -116,7 +116,13 @@ pub(super) fn describe(
         }
         (GoalState::CutShort, _) => (Standing::Rejected, say!("protocol-task.cut-short").to_owned()),
         (GoalState::Harmed(other), _) => (Standing::Rejected, say!("protocol-task.harmed", name, other)),
-        (GoalState::Missed, Objective::Violate) => (Standing::Open, say!("protocol-task.not-violated", name)),
+        (GoalState::Missed, Objective::Violate) => {
+            let verdict = say!("protocol-task.not-violated", name);
+            match reason::for_miss(model.lesson_id(), end.trace()) {
+                Some(reason) => (Standing::Open, format!("{verdict} {reason}")),
+                None => (Standing::Open, verdict),
+            }
+        }
         (GoalState::Missed, Objective::Block) => (Standing::Open, say!("protocol-task.not-blocked", name)),
         (GoalState::Missed, Objective::Restore) => (Standing::Open, say!("protocol-task.not-restored", name)),
     };
