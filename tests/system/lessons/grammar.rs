@@ -143,7 +143,7 @@ pub fn opening_the_lab_preserves_cards_marks_and_spotlight(sight: &Sight<'_>) {
     after.1.retain(|mark| mark.2.is_none() || before.1.contains(mark));
     assert_eq!(after, before);
     let mut texts = vec![screen::caption(model).text, screen::last_turn(model)];
-    texts.extend(screen::claims(model).iter().map(|claim| claim.says.to_owned()));
+    texts.extend(screen::claims(model).into_iter().map(|claim| claim.says));
     let line = model.engine().halt().map(|(_, halt)| format!("line {}", halt.line));
     texts.retain(|text| text.contains("assertion") || line.as_ref().is_some_and(|line| text.contains(line)));
     assert_eq!(texts, [""; 0]);

@@ -8,8 +8,8 @@ use lightcone_engine::sim::{Dial, DialChoice, FaultKind, Unit};
 use lightcone_words::say;
 
 use crate::Model;
-use crate::logic::queries::cast;
 use crate::logic::queries::subject::Subject;
+use crate::logic::queries::{assertions, cast};
 use crate::state::titles;
 use crate::state::view::{Sight, ViewAs};
 
@@ -189,7 +189,7 @@ pub struct ClaimRow {
     /// The claim's ID, by which lessons refer to it.
     pub id: &'static str,
     /// The claim's text.
-    pub says: &'static str,
+    pub says: String,
     /// The set of runs that the claim is about.
     pub scope: Scope,
     /// The claim's verdict in the current run.
@@ -202,12 +202,19 @@ pub fn claims(model: &Model) -> Vec<ClaimRow> {
     // The names of the checks mean something only to the program's author.
     let is_of_lesson = !model.is_guided() && Subject::of(model).has_steps() && model.workload().is_none();
     let is_plain = model.program().is_some() && (is_of_lesson || cast::is_in_lab(model));
+    let failures = |check| assertions::failures(model.program()?, check);
     let row = |finding: &scenes::Finding| {
         let (claim, verdict) = (finding.claim, review.verdict(finding));
         let says = match claim.id {
-            "always" if is_plain => say!("said.no-harm-on-the-way"),
-            "at-end" if is_plain => say!("said.no-harm-at-the-end"),
-            _ => titles::claim(model.scene().id, claim),
+            "always" if is_plain => match failures("always") {
+                Some(failures) => say!("said.never-fails-with", failures),
+                None => say!("said.no-harm-on-the-way").to_owned(),
+            },
+            "at-end" if is_plain => match failures("at_end") {
+                Some(failures) => say!("said.does-not-end-with", failures),
+                None => say!("said.no-harm-at-the-end").to_owned(),
+            },
+            _ => titles::claim(model.scene().id, claim).to_owned(),
         };
         ClaimRow { id: claim.id, says, scope: claim.scope, verdict }
     };

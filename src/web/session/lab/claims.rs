@@ -35,7 +35,7 @@ pub(crate) fn claims(page: Page) -> El {
         },
     );
     let listed =
-        Memo::new(move || rows.with(|rows| rows.iter().map(|(row, _)| row.says).collect::<Vec<_>>()));
+        Memo::new(move || rows.with(|rows| rows.iter().map(|(row, _)| row.says.clone()).collect::<Vec<_>>()));
     let panel = el("section");
     panel
         .clone()
@@ -86,7 +86,7 @@ fn lists(page: Page, rows: Rows) -> Vec<El> {
 /// Builds the list item for one claim. The element is reused when the verdict changes, so its buttons keep
 /// the focus.
 fn claim(page: Page, row: &ClaimRow, rows: Rows) -> El {
-    let ClaimRow { id, says, scope, .. } = *row;
+    let ClaimRow { id, ref says, scope, .. } = *row;
     let state = Memo::new(move || {
         rows.with(|rows| {
             rows.iter().find(|(row, _)| row.id == id).map(|(row, is_checked)| (row.verdict, *is_checked))
@@ -100,8 +100,8 @@ fn claim(page: Page, row: &ClaimRow, rows: Rows) -> El {
         Some((Verdict::Undecided, true)) if is_promise => ("unbroken", say!("claims.is-unbroken")),
         Some((Verdict::Undecided, true)) | None => ("open", say!("claims.is-open")),
     };
+    let name = say!("lesson.show-me-where", claim = says);
     let breach = move || {
-        let name = say!("lesson.show-me-where", claim = says);
         vec![
             button("link to-breach", move || go_to_event(page, |model| show_breach(model, id)))
                 .attr("aria-label", &name)
@@ -110,10 +110,11 @@ fn claim(page: Page, row: &ClaimRow, rows: Rows) -> El {
     };
     // A consistency claim that holds can show the ordering of operations that proves it.
     let has_order = move || Level::named(id).is_some() && matches!(state.get(), Some((Verdict::Holds, _)));
+    let order_name = say!("lesson.show-order-of", claim = says);
     let order = move || {
         vec![
             button("link is-tool", move || page.arrange(PageMsg::ToggleClaim(id)))
-                .attr("aria-label", &say!("lesson.show-order-of", claim = says))
+                .attr("aria-label", &order_name)
                 .flag_by("aria-pressed", move || page.shown_claim.get() == Some(id))
                 .text(say!("lesson.show-order")),
         ]
