@@ -192,6 +192,30 @@ pub fn carried(engine: &Engine, message: MessageId) -> String {
         .unwrap_or_default()
 }
 
+/// Returns the text for a message that was altered before its `arrival`, such as `abort, altered`. Returns `None` if it
+/// arrived as it was sent, or if its sender lied.
+pub fn altered(engine: &Engine, arrival: EventId) -> Option<String> {
+    let trace = engine.trace();
+    let (message, payload) = (trace.message(arrival)?, trace.received_payload(arrival)?);
+    if payload == trace.payload(message) || trace.fate(message).iter().any(|entry| entry.effect == "lie") {
+        return None;
+    }
+    let text = match engine.chip(message, payload) {
+        Some(item) => item.text,
+        None => without_number(&carried(engine, message)).to_owned(),
+    };
+    let remark = say!("arrow.altered-label");
+    Some(if text.is_empty() { remark.to_owned() } else { format!("{text}, {remark}") })
+}
+
+/// Removes the number from the label of an altered message, because another one may have arrived.
+pub(crate) fn without_number(label: &str) -> &str {
+    match label.rsplit_once(' ') {
+        Some((word, number)) if number.bytes().all(|it| it.is_ascii_digit()) => word,
+        _ => label,
+    }
+}
+
 /// Describes why a message was lost, such as `lost: the network is not reliable`.
 pub fn loss(faults: &[FaultSetting], entry: &FateEntry) -> String {
     if let Some(rejection) = Rejection::of(entry) {

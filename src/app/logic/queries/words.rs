@@ -117,6 +117,8 @@ pub fn event_sentence(model: &Model, event: EventId) -> String {
         }
         EventKind::Receive => {
             let from = message.map_or("", |message| trace.shown_name(trace.sender(message)));
+            let altered = |engine| lightcone_diagram::words::altered(engine, event);
+            let label = Subject::of(model).engine().and_then(altered).unwrap_or(label);
             let copy = trace.received_copy(event);
             let copy =
                 message.map_or_else(String::new, |it| lightcone_diagram::words::which_copy(trace, it, copy));

@@ -56,7 +56,7 @@ fn setting_first_differs_where_a_step_tests_it() {
         360 ms: Bob receives “has 1” from Replica 3, but the test “replies < R” passes only above.
         110 ms: Alice receives “ack” from Replica 1, but the test “replies < W” passes only above.
         110 ms: Alice receives “ack” from Replica 1, but tests 1 < 2 above and 1 < 3 below.
-        860 ms: Vega timer “timeout” expires, but the test “policy = wait” passes only above.
+        860 ms: Vega is woken by its timer “timeout”, but the test “policy = wait” passes only above.
         1.5 s: Svalbard receives “30 kg” from Kourou, but the runs follow different rules."#]]
     .assert_eq(&sentences.join("\n"));
 }
@@ -137,4 +137,10 @@ fn altered_and_intercepted_messages_are_named() {
         .assert_eq(&without("two-phase-commit", "secure"));
     expect!["1 s: attacker receives “burn 1” from Kourou below, but not above."]
         .assert_eq(&without("request-retry", "secure"));
+}
+
+#[test]
+fn command_is_described_by_its_effect() {
+    let said = sentence(&scenarios("paxos", "bo-adopts-rome", "promises-ignored"));
+    assert!(said.contains("Bo becomes careless"), "{said}");
 }
