@@ -40,6 +40,12 @@ pageTest("a dot offers a crash and a clock change, and a repair has a button onl
   await page.getByRole("combobox", { name: "From" }).selectOption("the start");
   await button(page, "Set").click();
   await eventually.match(() => sentence(page), /Coordinator's wall clock 40 ms behind/);
+
+  await button(page, "Reset").click();
+  await settled(page);
+  await page.mouse.click(...dot);
+  await item(page, "Set clock…").click();
+  await eventually.equal(() => page.getByRole("combobox", { name: "From" }).inputValue(), "this event");
 });
 
 pageTest("a lane's name opens its node's menu, by pointer and by keyboard", LAPTOP, async ({ page, expectAccessible }) => {

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { openHandIn, savedHandIn } from "./hand-in.mjs";
 import { CLI, openPage, pageTest } from "./harness.mjs";
-import { button, dialog } from "./words.mjs";
+import { button, dialog, eventually } from "./words.mjs";
 
 const LAB = { guided: true, calm: true, hash: "#home/request-retry/scenario=lost-reply" };
 
@@ -43,4 +43,17 @@ pageTest("a run becomes a task of a course, which a student solves in another br
   t.after(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, name), text);
   assert.match(execFileSync(CLI, ["grade", join(folder, name), "--csv"], { encoding: "utf8" }), /"Ada",1,1,/);
+});
+
+pageTest("a setting that the task refuses returns to its value", { ...LAB, hash: "#home/two-phase-commit/scenario=ask-a-peer" }, async ({ page }) => {
+  await button(page, "Share").click();
+  await button(page, "Set as task").click();
+  await page.goto(await page.getByRole("textbox", { name: /^Link for students/ }).inputValue());
+  await page.reload();
+  await page.getByText(/^You may /).first().waitFor();
+  const vote = page.getByRole("combobox", { name: "Orion's vote" });
+  const before = await vote.inputValue();
+  await vote.selectOption({ label: "No" });
+  await page.getByText(/^That change is not allowed/).first().waitFor();
+  await eventually.equal(() => vote.inputValue(), before);
 });

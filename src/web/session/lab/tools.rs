@@ -13,7 +13,7 @@ use crate::kit::memo::Memo;
 use crate::kit::menu::{Item, menu_button};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::kit::{parser_client, storage};
+use crate::kit::{dom, parser_client, storage};
 use crate::session::page::Page;
 use crate::session::pictures::export;
 
@@ -133,11 +133,23 @@ pub(super) fn field(name: &str, choices: Memo<Choices>, then: impl Fn(String) + 
         if choices.with_untracked(|it| it.chosen == value) { option.attr("selected", "") } else { option }
     };
     let select = el("select").shows(move || options.get().into_iter().map(option).collect());
+    let list = select.clone();
     let select = select
         .prop_by("value", move || {
             options.with(|_| ());
             choices.with(|it| it.chosen.clone())
         })
-        .on("change", move |event: web_sys::Event| then(event_target_value(&event)));
+        .on("change", move |event: web_sys::Event| {
+            then(event_target_value(&event));
+            // A refused choice leaves `choices` unchanged, so nothing else would take it back.
+            let list = list.clone();
+            dom::when_settled(move || {
+                if let Some(list) = list.cast::<web_sys::HtmlSelectElement>()
+                    && list.is_connected()
+                {
+                    choices.with_untracked(|it| list.set_value(&it.chosen));
+                }
+            });
+        });
     el("label").class("field").child(el("span").text(name)).child(select)
 }

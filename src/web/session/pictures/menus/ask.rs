@@ -74,6 +74,15 @@ pub(super) fn clock(menus: Menus) -> El {
         el("select").child(el("option").text_by(here)).child(el("option").text(say!("ask.the-start")));
     let field = el("label").class("field").has_by("hidden", move || !has_dots.get());
     let field = field.child(el("span").text(say!("ask.from"))).child(begins.clone());
+    let list = begins.clone();
+    // Each opening is about the event that was tapped, whatever was chosen the last time.
+    follow(move || {
+        if asked().is_some()
+            && let Some(list) = list.cast::<HtmlSelectElement>()
+        {
+            list.set_selected_index(0);
+        }
+    });
     let then = move |nanos: f64| {
         let Some((node, when)) = untrack(asked) else { return };
         if has_dots.get_untracked() {
