@@ -37,3 +37,4 @@ mod scenarios;
 mod task_links;
 mod task_steps;
 mod verdicts;
+mod wording;

@@ -1,6 +1,7 @@
 //! Facts and sentences about a model that both its logic and its presentation need.
 
 pub(crate) mod agencies;
+mod assertions;
 pub mod badge;
 pub(crate) mod cast;
 pub(crate) mod comparing;

@@ -401,6 +401,9 @@ fn chip_text(sheet: &PictureBuilder<'_>, arrow: &Arrow) -> String {
         Some(engine) if is_replay(engine) && sheet.named_message().is_some() => {
             words::carried(engine, words::original(trace, message))
         }
+        _ if changed.is_some() && forged.is_none() && sheet.view.is_compact => {
+            words::without_number(&what).to_owned()
+        }
         _ => what,
     };
     let what = without_vector(sheet, &what).to_owned();

@@ -200,6 +200,11 @@ impl Storage {
 impl Actor for Storage {
     type Message = Message;
 
+    fn chip(&self, sent: &Message) -> Option<Item> {
+        let Message::Value(_, value) = *sent else { return None };
+        Some(Item::new(format!("value {value}")))
+    }
+
     fn start(&mut self, cx: &mut Context<'_>) {
         rule!(cx, "start");
         (self.value, self.written_with) = cx.disk(RECORD).unwrap_or_default();

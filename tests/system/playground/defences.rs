@@ -3,3 +3,4 @@
 pub(super) mod choosing;
 mod diagram;
 mod properties;
+mod sentences;

@@ -22,7 +22,7 @@ use super::kind::Features;
 use super::undo::is_at_end;
 use super::{dots, drawing, fit, protocol, settings};
 use crate::logic::queries::controls::ClaimRow;
-use crate::logic::queries::{self, agencies, exceptions};
+use crate::logic::queries::{self, agencies, cast, exceptions};
 use crate::state::lab::effect::{Effect, Variant};
 use crate::state::{session, titles};
 use crate::{Model, Msg, Selection, ViewAs};
@@ -67,6 +67,13 @@ pub(crate) fn record_rerun(model: &mut Model, outcome: &session::RerunResult, be
         .iter()
         .min_by_key(|(now, before)| (!is_broken(now), !is_broken(before), !is_promise(now)))
     {
+        // A program's own message says what went wrong. Only a failed assertion or a panic has a line.
+        Some((now, _))
+            if model.engine().halt().is_some_and(|(_, halt)| halt.claim == now.id && halt.line > 0)
+                && let Some(failure) = cast::failure(model.engine()) =>
+        {
+            say!("effect.now-fails", failure = failure.trim_end_matches('.'))
+        }
         Some((now, _)) if is_broken(now) => say!("effect.now-broken", claim = now.says),
         Some((now, before)) if is_broken(before) && is_let_in && is_promise(now) => {
             say!("effect.masked").to_owned()
@@ -107,7 +114,7 @@ fn describe(model: &Model, change: &session::Change) -> Option<String> {
     Some(match is_enabled(model, entry.id) {
         true => say!("effect.switched-off", assumption),
         false if entry.id == ids::LATENCY && !model.features().follows_drawing => {
-            format!("{} {}", say!("effect.set.no-latency"), say!("defence.latency"))
+            say!("effect.set.no-latency").to_owned()
         }
         false => say!("effect.switched-on", assumption),
     })
@@ -190,8 +197,7 @@ pub fn change_to_drawing(model: &Model) -> Option<String> {
             if let Some(message) = named_message(model) {
                 story.focus_on(message);
             }
-            let bill = story.bill().map(|what| say!("caption.sentence", what));
-            bill.map(|bill| format!("{bill} {}", say!("effect.batch"))).or_else(|| story.setting())
+            story.bill().map(|what| say!("caption.sentence", what)).or_else(|| story.setting())
         }
     });
     let change = fault.and_then(defended).or(setting).unwrap_or_else(|| effect.says.clone());
@@ -242,8 +248,7 @@ fn outcome(model: &Model, fault: &'static str, story: &Story<'_>) -> String {
         Some(comparison) => comparison.sentence(model, story),
         None => story.so_far(is_at_end(model)),
     };
-    let remedy = story.bill().map(|_| say!("effect.batch").to_owned());
-    match remedy.or_else(|| story.other_losses()) {
+    match story.other_losses() {
         Some(more) => format!("{outcome} {more}"),
         None => outcome,
     }

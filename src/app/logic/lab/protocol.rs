@@ -53,7 +53,11 @@ pub(crate) fn schedule(model: &Model) -> Option<Schedule> {
 /// Calls `using` with the open protocol's whole run, if any.
 pub(crate) fn with_source<T>(model: &Model, using: impl FnOnce(Source<'_>) -> T) -> Option<T> {
     let (protocol, timeline) = (current(model)?, timeline(model)?);
-    Some(using(Source { trace: &timeline.trace, hidden: &protocol.run.picture.without }))
+    Some(using(Source {
+        trace: &timeline.trace,
+        hidden: &protocol.run.picture.without,
+        engine: model.engine(),
+    }))
 }
 
 /// Opens the protocol `id` as the user left it, or else at the end of its healthy run.

@@ -7,6 +7,7 @@
 mod flow;
 mod guard;
 mod panel;
+mod reason;
 
 use std::sync::Arc;
 

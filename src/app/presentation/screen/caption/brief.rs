@@ -1,7 +1,7 @@
 //! Describes an event, turn or message loss in at most ten words, omitting brackets and payloads.
 
 use lightcone_diagram::defended::{self, Rejection};
-use lightcone_diagram::words::carried;
+use lightcone_diagram::words::{altered, carried};
 use lightcone_engine::base::{EventId, MessageId, NodeId};
 use lightcone_engine::sim::{EventKind, NodeStatus, Trace};
 use lightcone_faults::{defences, fates};
@@ -173,6 +173,9 @@ fn name(trace: &Trace, node: NodeId) -> String {
 /// shortening, and otherwise shortens the event's label.
 fn label(model: &Model, event: EventId, words: usize) -> String {
     let trace = model.trace();
+    if let Some(arrived) = Subject::of(model).engine().and_then(|engine| altered(engine, event)) {
+        return gist(&arrived, words);
+    }
     let chip = trace.message(event).and_then(|message| Some(carried(Subject::of(model).engine()?, message)));
     let is_plain = |chip: &String| !chip.is_empty() && gist(chip, words) == *chip;
     chip.filter(is_plain).unwrap_or_else(|| gist(&trace.spoken_label(event), words))
