@@ -31,6 +31,17 @@ pub struct Choice {
     pub taken: usize,
 }
 
+/// The labels of branches that state no condition.
+const KEYWORDS: [&str; 7] = ["alt", "else", "otherwise", "opt", "break", "critical", "option"];
+
+impl Choice {
+    /// Iterates over the conditions of the branches, and whether each holds on this path.
+    pub fn conditions(&self) -> impl Iterator<Item = (&str, bool)> + Clone {
+        let all = self.branches.iter().enumerate().map(|(index, it)| (it.as_str(), index == self.taken));
+        all.filter(|(label, _)| !KEYWORDS.iter().any(|it| it.eq_ignore_ascii_case(label)))
+    }
+}
+
 /// A message or a note.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
@@ -46,6 +57,8 @@ pub struct Line {
     pub is_dashed: bool,
     /// Whether the arrow is asynchronous, as Mermaid's `-)` and PlantUML's `->>` are.
     pub is_async: bool,
+    /// Whether the message creates its receiver.
+    pub creates: bool,
     /// The parallel blocks around the line, as a unique number for each block and the index of the branch.
     /// Simultaneous messages, such as the halves of a two-way arrow, count as branches of a block.
     pub parallel: Vec<(u32, usize)>,

@@ -207,6 +207,8 @@ enum Statement {
     Actor(String),
     /// The id of a known participant that is declared again, which moves its lane behind the others.
     Redeclared(String),
+    /// Says that the next message creates its receiver.
+    Creation,
     Arrow(Arrow),
     Note(Vec<String>, String),
     /// The opening line of a block, such as `alt` or `loop`.

@@ -4,6 +4,8 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use lightcone_analysis::outline::Choice;
+
 use super::label::{self, quoted};
 use super::{Arrow, Block, Language, Mistake, Statement, first_word, mistake, plantuml, unclosed};
 
@@ -12,6 +14,9 @@ const MAX_DEPTH: usize = 100;
 
 /// The maximum number of statements that are searched for the request or the second reply of a block.
 const MAX_SEARCHED: usize = 1_000;
+
+/// The maximum number of earlier conditions with which a block's own are compared.
+const MAX_CONDITIONS: usize = 200;
 
 /// A block, located by the indices of its statements.
 pub(super) struct Span {
@@ -53,6 +58,22 @@ impl Span {
     /// Returns whether the user can choose how the block is drawn.
     pub(super) fn is_choice(&self) -> bool {
         self.has_events && (self.is_optional() || self.branches.len() > 1 && !self.is_parallel())
+    }
+
+    /// Returns the branch `default`, unless the `earlier` choices have settled the conditions in favour of another.
+    pub(super) fn consistent_branch(&self, default: usize, earlier: &[Choice]) -> usize {
+        if !matches!(self.block, Block::Alt | Block::Opt | Block::Break) {
+            return default;
+        }
+        let holds = |index: usize| {
+            let label = &self.branches.get(index)?.label;
+            let mut settled = earlier.iter().rev().flat_map(Choice::conditions).take(MAX_CONDITIONS);
+            settled.find(|(it, _)| it.eq_ignore_ascii_case(label)).map(|(_, holds)| holds)
+        };
+        // The second option of a single branch is to skip it.
+        let options = || std::iter::once(default).chain(0..self.branches.len().max(2));
+        let confirmed = options().find(|it| holds(*it) == Some(true));
+        confirmed.or_else(|| options().find(|it| holds(*it).is_none())).unwrap_or(default)
     }
 
     pub(super) fn labels(&self) -> Vec<String> {

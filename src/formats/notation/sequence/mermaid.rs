@@ -181,7 +181,12 @@ fn keyword(line: &str, word: &str, rest: &str) -> Option<Vec<Statement>> {
         "create" => {
             let (kind, rest) =
                 Some(first_word(rest)).filter(|(kind, _)| is_among(kind, "participant actor"))?;
-            return Some(declaration(kind, participant(rest.trim())?).into_iter().chain([LIFE]).collect());
+            return Some(
+                declaration(kind, participant(rest.trim())?)
+                    .into_iter()
+                    .chain([LIFE, Statement::Creation])
+                    .collect(),
+            );
         }
         "title" => Statement::Title(text(rest.trim_start_matches(':'))),
         "note" => note(rest)?,

@@ -332,6 +332,7 @@ impl Reader {
         );
         all.extend(marks.contains(['+', '-']).then_some(ACTIVATION));
         all.extend(marks.contains(['*', '!']).then_some(LIFE));
+        all.extend((marks.contains('*') && !shape.is_hidden).then_some(Statement::Creation));
         all.extend(is_destroying.then_some(DESTROYING));
         all.extend(shape.is_slanted.then_some(Statement::LeftOut("slants")));
         all.extend(shape.is_hidden.then_some(Statement::LeftOut("hidden arrows")));
@@ -408,7 +409,9 @@ impl Reader {
                 let has_kind = is_among(kind, PARTICIPANTS) && !behind.is_empty();
                 let participant = self.participant(opening, if has_kind { behind } else { rest }, lines)?;
                 let kind = if has_kind { kind } else { "" };
-                return Some(declaration(kind, participant).into_iter().chain([LIFE]).collect());
+                return Some(
+                    declaration(kind, participant).into_iter().chain([LIFE, Statement::Creation]).collect(),
+                );
             }
             "activate" | "deactivate" => {
                 self.activate(if word == "activate" { "++" } else { "--" });

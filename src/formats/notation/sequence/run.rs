@@ -124,6 +124,8 @@ struct Run<'d> {
     /// The statements that follow the open block in each branch of `enclosing`.
     later: Vec<Range<usize>>,
     context: Context,
+    /// Whether the next message creates its receiver.
+    is_creating: bool,
     choices: Vec<Choice>,
     remarks: Vec<(Remark, u32)>,
 }
@@ -146,6 +148,7 @@ pub(super) fn translate(
         enclosing: Vec::new(),
         later: Vec::new(),
         context: Context::default(),
+        is_creating: false,
         choices: Vec::new(),
         remarks: Vec::new(),
     };
@@ -245,6 +248,7 @@ impl Run<'_> {
         let blocks = self.blocks;
         match &blocks.statements[index] {
             (_, Statement::Arrow(arrow)) => self.arrow(index, arrow),
+            (_, Statement::Creation) => self.is_creating = true,
             (line, Statement::Note(ids, text)) => {
                 let remark = self.note(index, ids, text);
                 self.remarks.push((remark, *line));
@@ -282,6 +286,7 @@ impl Run<'_> {
             is_note: false,
             is_dashed: false,
             is_async: false,
+            creates: false,
             parallel,
             optional,
             alternative,
@@ -328,8 +333,9 @@ impl Run<'_> {
     fn arrow(&mut self, index: usize, arrow: &Arrow) {
         let from = arrow.from.as_ref().map(|id| self.lane(id));
         let to = arrow.to.iter().map(|id| self.lane(id)).collect();
-        let line =
-            Line { is_dashed: arrow.is_dashed, is_async: arrow.is_async, ..self.line(index, &arrow.label) };
+        let (is_dashed, is_async) = (arrow.is_dashed, arrow.is_async);
+        let creates = std::mem::take(&mut self.is_creating);
+        let line = Line { is_dashed, is_async, creates, ..self.line(index, &arrow.label) };
         let step = Step { index, from, to, is_lost: arrow.is_lost, line };
         let line = step.line.number;
         let last = self.branch.rounds.last().and_then(|round| round.last());
@@ -415,7 +421,7 @@ impl Run<'_> {
             return default;
         }
         let wanted = self.wanted.get(&span.line).filter(|index| **index < span.branches.len().max(2));
-        let taken = wanted.copied().unwrap_or(default);
+        let taken = wanted.copied().unwrap_or_else(|| span.consistent_branch(default, &self.choices));
         self.choices.push(Choice { line: span.line, branches: span.labels(), taken });
         taken
     }

@@ -70,7 +70,12 @@ pub fn choose_branch(model: &mut Model, line: u32, option: usize) -> Result<(), 
     let Some(open) = plan.sequence() else { return Ok(()) };
     // The text starts on line 1, but the choices are numbered as in the input from which it was taken.
     let in_text = |line: u32| line.saturating_sub(open.first_line).saturating_add(1);
-    let mut branches = Branches::from_iter(open.choices.iter().map(|it| (in_text(it.line), it.taken)));
+    // A later block with one of the same conditions follows the new choice.
+    let changed = open.choices.iter().filter(|it| it.line == line).flat_map(Choice::conditions);
+    let is_changed = |label: &String| changed.clone().any(|(it, _)| it.eq_ignore_ascii_case(label));
+    let follows = |it: &Choice| it.line > line && it.branches.iter().any(is_changed);
+    let kept = open.choices.iter().filter(|it| !follows(it));
+    let mut branches = Branches::from_iter(kept.map(|it| (in_text(it.line), it.taken)));
     branches.insert(in_text(line), option);
     run_plan(model, path(&plan, &branches)?)
 }

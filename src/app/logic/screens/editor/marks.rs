@@ -32,7 +32,12 @@ const ALTERNATIVE: &str = "instead of ";
 
 /// Returns the marks of `line`, separated by commas.
 fn spell(line: &Line) -> String {
-    let flags = [(line.is_note, "note"), (line.is_dashed, "dashed"), (line.is_async, "async")];
+    let flags = [
+        (line.is_note, "note"),
+        (line.is_dashed, "dashed"),
+        (line.is_async, "async"),
+        (line.creates, "creates"),
+    ];
     let mut marks =
         Vec::from_iter(flags.iter().filter(|(is_set, _)| *is_set).map(|(_, it)| (*it).to_owned()));
     marks.extend(line.parallel.iter().map(|(block, branch)| format!("par {block}.{branch}")));
@@ -53,6 +58,7 @@ fn apply(marks: &str, mut line: Line) -> Option<Line> {
             ("note", "") => line.is_note = true,
             ("dashed", "") => line.is_dashed = true,
             ("async", "") => line.is_async = true,
+            ("creates", "") => line.creates = true,
             ("opt", block) => line.optional.push(block.parse().ok()?),
             ("par", place) => {
                 let (block, branch) = place.split_once('.')?;
@@ -72,6 +78,7 @@ fn unmarked(number: u32, event: EventId) -> Line {
         is_note: false,
         is_dashed: false,
         is_async: false,
+        creates: false,
         parallel: Vec::new(),
         optional: Vec::new(),
         alternative: None,

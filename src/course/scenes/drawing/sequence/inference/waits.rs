@@ -26,6 +26,7 @@ impl Inference<'_> {
             self.wait_for(index, request.into_iter().chain(steps).map(certain));
             self.wait_for_replies(index, &own);
             self.wait_for_unanswered(index, own);
+            self.wait_for_creation(index);
             for other in self.assumed_predecessors(index) {
                 // One switch covers all the open requests, so it names none of them.
                 let named = self.line(index).request.map(|_| other);
@@ -143,6 +144,18 @@ impl Inference<'_> {
             self.sequence.lines[call].acknowledgement = switch;
             let steps = self.completion(call, index, &above);
             self.wait_for(index, steps.into_iter().map(|step| once(step, switch)));
+        }
+    }
+
+    /// Makes a request wait until its receiver exists, if a message creates that lane.
+    fn wait_for_creation(&mut self, index: usize) {
+        let line = self.line(index);
+        let creates_receiver = |it: &usize| self.written[*it].creates && self.line(*it).to == line.to;
+        if line.role == Role::Request
+            && let Some(creation) = (0..index).rfind(creates_receiver)
+            && let Some(arrival) = self.line(creation).arrival
+        {
+            self.wait_for(index, [once(arrival, None)]);
         }
     }
 
