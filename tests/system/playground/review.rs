@@ -22,7 +22,7 @@ const PAYMENT: &str = "sequenceDiagram\nShop->>Bank: REQUEST\nBank->>Bank: STEP\
 const ORDER: &str = "sequenceDiagram\nWeb->>Shop: order\nShop->>Bank: charge card\nBank-->>Shop: paid\n\
     Shop->>Books: record payment\nShop-)Depot: ship parcel\nDepot-)Mail: send email\nShop-->>Web: done\n";
 
-fn questions(text: &str) -> Vec<Question> {
+pub(super) fn questions(text: &str) -> Vec<Question> {
     review::questions(&imported(text).1, Flipped::default()).collect()
 }
 
@@ -55,8 +55,7 @@ fn a_link_shows_the_question_whose_run_it_holds() {
         model.dispatch(Msg::Open(author.link().write()));
         let mut list = List::new(&plan(&model), assumptions::flipped(&model));
         let played = list.show_played(&model).unwrap();
-        // Two open questions may have the same run.
-        assert!(played.key == question.key || status == Status::Open, "{}", question.key);
+        assert_eq!(played.key, question.key);
         assert!(review::is_shown(&author, &played) && list.rows().contains(&played));
     }
 }
@@ -111,12 +110,13 @@ fn a_word_orders_the_questions_and_never_removes_one() {
     texts.extend(remarks.map(|remark| format!("{plain}{remark}")));
     texts.push(plain.replace("Bank", "Queue"));
     let shapes = |text: &str| {
-        let mut shapes =
-            Vec::from_iter(questions(text).into_iter().map(|it| (it.kind.heading().id, it.lines)));
+        // The words choose the step that a question names, but not its fault.
+        let fault = |it: Question| (it.kind.heading().id, it.lines[0]);
+        let mut shapes = Vec::from_iter(questions(text).into_iter().map(fault));
         shapes.sort();
         shapes
     };
-    assert_eq!(shapes(&plain).len(), 5);
+    assert_eq!(shapes(&plain).len(), 3);
     for text in texts {
         assert_eq!(shapes(&text), shapes(&plain), "{text}");
     }
@@ -329,7 +329,7 @@ fn a_person_repeats_misses_or_stops_and_needs_no_network() {
     let named = format!("sequenceDiagram\n{}", story.replace("Ann", "Guest"));
     for text in [&format!("sequenceDiagram\nactor Ann\n{story}"), &named] {
         let mut model = opened(text);
-        assert!(asked(&model).len() > 6);
+        assert!(asked(&model).len() > 3);
         let mut steps = String::new();
         for question in asked(&model) {
             review::play(&mut model, &question);
@@ -351,7 +351,7 @@ fn a_person_repeats_misses_or_stops_and_needs_no_network() {
     let said = String::from_iter(questions(&named).iter().map(|it| format!("{} {}\n", it.title, it.text)));
     for part in [
         "If Guest repeats “choose”, what stops “hold seat” from happening twice? In this run, Guest misses “price”",
-        "Guest repeats “pay”, as with a second click",
+        "In this run, Guest repeats “pay”. The run",
         "If Guest misses “call”",
         "If Guest stops between",
     ] {

@@ -149,9 +149,20 @@ pub struct Sequence {
 }
 
 impl Sequence {
-    /// Returns whether `lane` is declared as an actor, or its name suggests a person.
+    /// Returns whether `lane` is declared as an actor and some other lane is not. Some authors draw every lane as
+    /// an actor, which then says little.
+    pub fn is_person(&self, lane: NodeId) -> bool {
+        let is_actor = |lane: NodeId| self.people.contains(&lane);
+        is_actor(lane) && self.lines.iter().any(|it| !is_actor(it.from) || !is_actor(it.to))
+    }
+
+    /// Returns whether `lane` is declared as an actor or, in a diagram without actors, its name suggests a person.
     pub fn may_be_person(&self, lane: NodeId) -> bool {
-        self.people.contains(&lane) || self.named_as_people.contains(&lane)
+        if self.people.is_empty() {
+            self.named_as_people.contains(&lane)
+        } else {
+            self.people.contains(&lane)
+        }
     }
 
     /// Returns the index of the line to which `step` belongs.

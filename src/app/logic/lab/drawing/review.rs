@@ -114,16 +114,25 @@ pub struct Questions {
     plan: Arc<Plan>,
     candidates: Vec<Candidate>,
     asked: Vec<Shape>,
+    /// The keys of the questions that have an answer of their own.
+    answered: Vec<String>,
     replays: Replays,
 }
 
 /// Returns the questions about `plan` under the `flipped` switches, the most important first. A diagram that
 /// was drawn by hand has none.
 pub fn questions(plan: &Arc<Plan>, flipped: Flipped) -> Questions {
+    let mut answered = Vec::new();
+    for answer in plan.sequence().map(Sequence::answers).unwrap_or_default() {
+        if let Answer::CanHappen(key) | Answer::Handled(key) = answer {
+            answered.push(key);
+        }
+    }
     Questions {
         plan: Arc::clone(plan),
         candidates: plan.sequence().map(|it| candidates::of(plan, it, flipped)).unwrap_or_default(),
         asked: Vec::new(),
+        answered,
         replays: Replays::new(plan, flipped),
     }
 }
@@ -150,6 +159,26 @@ impl Questions {
         self.asked.push(shape);
     }
 
+    /// Takes the best candidate whose run has not been asked about. A candidate that has an answer takes the place
+    /// of the others with its run, and is never left out.
+    fn take_best(&mut self, sequence: &Sequence) -> Option<Shape> {
+        loop {
+            let best = (0..self.candidates.len()).min_by_key(|it| -self.candidates[*it].score)?;
+            let shape = self.candidates[best].shape;
+            let is_answered = |it: &Candidate| {
+                it.shape.has_run_of(shape, sequence)
+                    && self.answered.contains(&it.shape.key(sequence, &self.plan))
+            };
+            if let Some(index) = self.candidates.iter().position(is_answered) {
+                return Some(self.candidates.remove(index).shape);
+            }
+            self.candidates.remove(best);
+            if !self.asked.iter().any(|it| it.has_run_of(shape, sequence)) {
+                return Some(shape);
+            }
+        }
+    }
+
     /// Words the question of `shape`, unless its run refutes it.
     fn confirm(&mut self, shape: Shape, sequence: &Sequence) -> Option<Question> {
         let plan = &self.plan;
@@ -167,7 +196,7 @@ impl Questions {
                 plan: Arc::clone(plan),
                 settings: run.spec.settings().clone(),
                 tape: run.spec.tape,
-                text: wording.text(shape),
+                text: wording.text(shape, &run.retriers),
                 outcome: wording.outcome(shape, run.times),
                 subject: run.subject,
                 event: run.event,
@@ -176,11 +205,9 @@ impl Questions {
         let mut lines = Vec::from_iter(shape.lines().into_iter().map(|it| sequence.lines[it].number));
         lines.order();
         lines.dedup();
-        let mut steps = Vec::from(shape.pair().map(|it| sequence.key(it, plan)));
-        steps.dedup();
         Some(Question {
             kind: shape.kind(),
-            key: format!("{} {}", shape.kind().heading().id, steps.join(" / ")),
+            key: shape.key(sequence, plan),
             title: wording.title(shape),
             text: illustration.as_ref().map_or_else(|| wording.no_run(&lanes), |it| it.text.clone()),
             assumption: wording.assumption(shape),
@@ -211,8 +238,7 @@ impl Iterator for Questions {
         let plan = Arc::clone(&self.plan);
         let sequence = plan.sequence()?;
         loop {
-            let best = (0..self.candidates.len()).min_by_key(|it| -self.candidates[*it].score)?;
-            let shape = self.candidates.remove(best).shape;
+            let shape = self.take_best(sequence)?;
             if let Some(question) = self.confirm(shape, sequence) {
                 self.note_asked(shape, sequence);
                 return Some(question);

@@ -77,6 +77,26 @@ impl Shape {
         }
     }
 
+    /// Returns whether both shapes have the same fault, and so differ only in the step that they name.
+    pub(super) fn has_run_of(self, other: Self, sequence: &Sequence) -> bool {
+        match (self, other) {
+            (Self::Repetition { .. }, Self::Repetition { .. }) => self.message() == other.message(),
+            // The lines of a broadcast share their send step.
+            (Self::Crash { second: one, .. }, Self::Crash { second: two, .. }) => {
+                sequence.lines[one].step == sequence.lines[two].step
+            }
+            // No two candidates of the other shapes have the same fault.
+            _ => false,
+        }
+    }
+
+    /// Returns the name under which an answer to the question is stored.
+    pub(super) fn key(self, sequence: &Sequence, plan: &Plan) -> String {
+        let mut steps = Vec::from(self.pair().map(|it| sequence.key(it, plan)));
+        steps.dedup();
+        format!("{} {}", self.kind().heading().id, steps.join(" / "))
+    }
+
     /// Returns a number that is equal for questions of one kind that have the same cause.
     pub(super) fn premise(self, sequence: &Sequence) -> usize {
         match self {
@@ -179,13 +199,13 @@ impl<'a> Search<'a> {
         let (lines, causes) = (&sequence.lines, Causes::of(sequence));
         let lanes_with = |list: Keywords| Vec::from_iter(plan.lanes.iter().map(|it| list.occur_in(it)));
         let (is_store, is_object) = (lanes_with(Keywords::Store), lanes_with(Keywords::Object));
-        let is_person = lanes_with(Keywords::Person);
+        let is_named_as_person = lanes_with(Keywords::Person);
         let (mut weights, mut work) = (vec![0; lines.len()], vec![Vec::new(); lines.len()]);
         for (index, line) in lines.iter().enumerate().filter(|(index, _)| causes.is_step(*index)) {
             causes.chain(index).for_each(|cause| work[cause].push(index));
             weights[index] = match Stakes::of(&line.label) {
                 Stakes::Read => continue,
-                _ if is_person[line.to.index()] => continue,
+                _ if is_named_as_person[line.to.index()] && sequence.may_be_person(line.to) => continue,
                 // A message to self is more often a computation than a write.
                 Stakes::Unknown => 9 - when(line.role == Role::Local || line.label.is_empty(), 3),
                 Stakes::Idempotent => 13,
@@ -220,8 +240,8 @@ impl<'a> Search<'a> {
         self.weights[step] - when(is_passed_on, 5)
     }
 
-    /// Proposes to repeat `request`, and asks about the request itself, about each message to self in its handler,
-    /// and about the heaviest step beyond. Every other step has a question under its own request.
+    /// Proposes to repeat `request`. The question may name the request itself, a message to self in its handler, or
+    /// the heaviest step beyond. Only one of these is asked, but a diagram may hold an answer to any of them.
     fn repetitions(&self, request: usize) -> Vec<Candidate> {
         let lines = &self.sequence.lines;
         let reply = self.causes.certain_reply(request);
@@ -249,7 +269,7 @@ impl<'a> Search<'a> {
     fn loss(&self, request: usize) -> Option<Candidate> {
         let call = &self.sequence.lines[request];
         let is_awaited = call.acknowledgement.is_some_and(|it| self.sequence.is_on(it, self.flipped));
-        if is_awaited || self.causes.may_be_answered(request) || self.sequence.people.contains(&call.from) {
+        if is_awaited || self.causes.may_be_answered(request) || self.sequence.is_person(call.from) {
             return None;
         }
         // Only the author turns off a switch of this kind.
@@ -267,7 +287,7 @@ impl<'a> Search<'a> {
     fn crash(&self, second: usize) -> Option<Candidate> {
         let lines = &self.sequence.lines;
         let two = &lines[second];
-        if two.is_parallel || self.sequence.people.contains(&two.from) {
+        if two.is_parallel || self.sequence.is_person(two.from) {
             return None;
         }
         let own = Vec::from_iter((0..=second).filter(|it| lines[*it].shares_handler(two)));

@@ -46,7 +46,7 @@ impl<'a> Causes<'a> {
         matches!(line.role, Role::Request | Role::Local)
             && !line.is_lost()
             && self.answers[index].is_none()
-            && !self.sequence.people.contains(&line.to)
+            && !self.sequence.is_person(line.to)
     }
 
     /// Returns whether the line `index` is a request that counts as a step.

@@ -65,25 +65,13 @@ impl List {
         }
     }
 
-    /// Shows the question whose run is open in `model`, even if it would be folded, and returns it. If several
-    /// questions have that run, an answered one is preferred.
+    /// Shows the question whose run is open in `model`, even if it would be folded, and returns it.
     pub fn show_played(&mut self, model: &Model) -> Option<Question> {
         if protocol::is_unchanged(model) {
             return None;
         }
-        let has_answers = self.plan.sequence().is_some_and(|it| !it.answers().is_empty());
-        let (mut index, mut played) = (0, None);
-        while index < MAX_SEARCHED.max(self.found.len()) && self.reach(index) {
-            if is_shown(model, &self.found[index]) {
-                if !has_answers || self.found[index].status(&self.plan) != Status::Open {
-                    played = Some(index);
-                    break;
-                }
-                played.get_or_insert(index);
-            }
-            index += 1;
-        }
-        let played = played?;
+        let mut searched = 0..MAX_SEARCHED.max(self.found.len());
+        let played = searched.find(|it| self.reach(*it) && is_shown(model, &self.found[*it]))?;
         self.show(played);
         Some(self.found[played].clone())
     }

@@ -17,7 +17,7 @@ pub(super) fn race(search: &Search<'_>, second: usize) -> Option<Candidate> {
         let one = Some(&sequence.lines[first]).filter(|it| it.to == two.to)?;
         let weight = arrival_weight(search, first)?;
         let is_assumed = past.get(one.end()) == Some(&true);
-        let is_by_person = |line: usize| sequence.people.contains(&sequence.lines[line].from);
+        let is_by_person = |line: usize| sequence.is_person(sequence.lines[line].from);
         let are_independent = one.from != two.from
             && sequence.initiator(first) != sequence.initiator(second)
             && sequence.lines[first..second].iter().all(|it| it.from != two.to || it.role == Role::Note);

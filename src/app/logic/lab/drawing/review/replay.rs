@@ -5,7 +5,7 @@ use std::sync::Arc;
 use lightcone_course::scenes::RunSpec;
 use lightcone_course::scenes::drawing::sequence::{Flipped, Line, Sequence, SwitchKind};
 use lightcone_course::scenes::drawing::{self, Comparison, Plan, compare_trace};
-use lightcone_engine::base::{Duration, EventId};
+use lightcone_engine::base::{Duration, EventId, NodeId};
 use lightcone_engine::sim::{Act, Action, Engine, EventKind, MessageRef, Settings, Tape};
 
 use super::candidates::Shape;
@@ -23,6 +23,8 @@ pub(super) struct Confirmed {
     pub event: EventId,
     /// How often the question's step has happened.
     pub times: usize,
+    /// The lanes whose further retries make that more than twice.
+    pub retriers: Vec<NodeId>,
 }
 
 /// Simulates the runs of one diagram.
@@ -63,8 +65,22 @@ impl Replays {
         };
         let event = consequence(shape, sequence, &run, fault)?;
         let times = run.occurrences[sequence.lines[shape.step()].end()].len();
-        Some(Confirmed { spec, subject, event, times })
+        let retriers = if times > 2 { retriers(&run, &sequence.lines[shape.message()]) } else { Vec::new() };
+        Some(Confirmed { spec, subject, event, times, retriers })
     }
+}
+
+/// Returns the senders of all retries in `run` but the first one of `request`.
+fn retriers(run: &Comparison<'_>, request: &Line) -> Vec<NodeId> {
+    let mut lanes = Vec::new();
+    for (arrow, messages) in run.transmissions.iter().enumerate() {
+        let retries = messages.iter().filter(|it| run.trace.is_retry(**it)).count();
+        let lane = run.plan.send_of(arrow).lane;
+        if retries > usize::from(request.arrow == Some(arrow)) && !lanes.contains(&lane) {
+            lanes.push(lane);
+        }
+    }
+    lanes
 }
 
 fn finished(run: &RunSpec) -> Engine {

@@ -6,6 +6,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_words::say;
 
 use super::candidates::Shape;
+use crate::state::titles;
 
 /// The names of a diagram's lines and lanes.
 pub(super) struct Wording<'a> {
@@ -110,9 +111,13 @@ impl Wording<'_> {
         }
     }
 
-    /// Says what the run does, and what it assumes about the system.
-    pub(super) fn text(&self, shape: Shape) -> String {
-        let (fault, defence) = (self.fault(shape), self.missing_defence(shape));
+    /// Says what the run does, and what it assumes about the system. The `retriers` add retries of their own.
+    pub(super) fn text(&self, shape: Shape, retriers: &[NodeId]) -> String {
+        let (mut fault, defence) = (self.fault(shape), self.missing_defence(shape));
+        if !retriers.is_empty() {
+            let nodes = titles::listed(&Vec::from_iter(retriers.iter().map(|it| self.lane(*it))));
+            fault = say!("review.run.other-retries", fault, nodes);
+        }
         if shape.lanes(self.sequence).into_iter().any(|it| self.is_person(it)) {
             return say!("review.run.assumes", fault, defence);
         }
@@ -138,7 +143,7 @@ impl Wording<'_> {
             (Shape::Repetition { reply: Some(reply), .. }, true) => {
                 say!("review.run.tries-again", reply = self.received(reply), node, what)
             }
-            (Shape::Repetition { .. }, true) if self.is_person(shape.lanes(self.sequence)[0]) => {
+            (Shape::Repetition { .. }, true) if self.sequence.is_person(shape.lanes(self.sequence)[0]) => {
                 say!("review.run.clicks-twice", node, what)
             }
             (Shape::Repetition { .. } | Shape::LateCopy { .. }, false) => say!("review.run.copy", what),
