@@ -289,10 +289,12 @@ pub(super) fn draw_tags(sheet: &mut PictureBuilder<'_>, rank: Rank) {
             wanted.extend(series.iter().map(|tag| (sheet.spots[tag.spot].clone(), tag.text.clone(), 1)));
             continue;
         }
+        // Braces are a placeholder only in a label that has a number to fill in.
+        let is_template = trace.label_number(series[0].event).is_some();
         let words = trace
             .spoken(trace.label_word(series[0].event))
             .split([' ', ':'])
-            .filter(|it| !it.is_empty() && !it.contains('{'));
+            .filter(|it| !(it.is_empty() || is_template && it.contains('{')));
         let text = format!("{} ×{}", fitted(sheet, &words.collect::<Vec<_>>().join(" ")), series.len());
         wanted.push((sheet.spots[series[series.len() / 2].spot].clone(), text, series.len()));
     }

@@ -37,7 +37,7 @@ pub(super) const ALL: [&str; 10] = [
 ];
 
 /// Presses *Run* in Draw.
-fn run(model: &mut Model, source: &str) {
+pub(super) fn run(model: &mut Model, source: &str) {
     let editor = Editor::with_diagrams(source, Stamps::Lamport);
     let figure = editor.figure().expect("a figure");
     drawing::run(model, figure, &editor.figure_source(), editor.view().stamps).expect("it runs");
@@ -138,7 +138,7 @@ fn a_retry_that_makes_an_outer_request_time_out_is_reported_too() {
     lose(&mut model, "paid");
     defend(&mut model, "retry");
     assert_eq!(count(&model, "debit"), 3);
-    expect!["“paid” was lost, so B sent “charge” again. There were other duplicates too. As a result, “debit” happened 3 times at C. A timed out and sent “order” again."].assert_eq(&story(&model));
+    expect!["“paid” was lost, so B sent “charge” again. There were other duplicates too. As a result, “debit” happened 3 times at C. A timed out and sent “order” again. As a result, B received “order” twice."].assert_eq(&story(&model));
 }
 
 #[test]

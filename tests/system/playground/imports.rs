@@ -152,7 +152,7 @@ fn sentences_name_the_repeated_effect_and_say_when_the_defences_worked() {
         The defences worked: every event happened exactly once.
           “201 booked” was lost, so Kiosk sent “POST /tickets” again. Desk recognised the second copy of “POST /tickets” as a duplicate. The last event happened 1.12 s later than in your drawing.
         The defences worked: every event happened exactly once.
-          “ok 1” was lost, so Leader sent “append” again. F1 recognised the second copy of “append” as a duplicate. “ok 1” was lost, so Leader received “ok 2” before “ok 1”.
+          “ok 1” was lost, so Leader sent “append” to F1 again. F1 recognised the second copy of “append” as a duplicate. “ok 1” was lost, so Leader received “ok 2” before “ok 1”.
     "#]].assert_eq(&stories);
 }
 

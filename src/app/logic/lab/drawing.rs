@@ -47,7 +47,7 @@ pub fn editable_text(model: &Model) -> Option<String> {
 }
 
 /// Opens a figure in the Lab, at the end of its run. The switches, defences and seed of the previous drawing
-/// are kept. So are the user's actions, if only labels or the clock have changed.
+/// are kept. So are the user's actions and the pinned run, if only labels or the clock have changed.
 ///
 /// # Errors
 /// Fails, and changes nothing, if the figure is empty or too large.
@@ -75,7 +75,9 @@ fn run_plan(model: &mut Model, plan: Plan) -> Result<(), String> {
     let mut run = RunSpec::of_drawing(Arc::clone(&plan));
     run.seed = earlier.seed;
     let mut settings = earlier.settings().clone();
-    if earlier.drawing().is_some_and(|old| has_same_events(old, &plan)) {
+    let is_alike = earlier.drawing().is_some_and(|old| has_same_events(old, &plan));
+    let pinned = model.pinned().cloned();
+    if is_alike {
         run.tape = earlier.tape;
     } else {
         settings.dials.remove(drawing::FLIPPED_DIAL);
@@ -95,9 +97,23 @@ fn run_plan(model: &mut Model, plan: Plan) -> Result<(), String> {
     }
     model.undo.clear();
     model.effect = None;
-    model.status = model.caption_text();
+    let mut remarks = Vec::new();
+    match pinned {
+        // A pinned run is cached by its address, and the cached one has the old labels.
+        Some(pinned) if is_alike => {
+            model.view.beside.rivals.push(Arc::new((*pinned).clone()));
+            model.view.look.is_vertical = false;
+        }
+        Some(_) => remarks.push(say!("drawing.unpinned")),
+        None => {}
+    }
     if !enabled_faults(&run).is_empty() {
-        model.status = say!("drawing.kept").to_owned();
+        remarks.push(say!("drawing.kept"));
+    }
+    if remarks.is_empty() {
+        model.status = model.caption_text();
+    } else {
+        model.status = remarks.join(" ");
         effect::record_status(model);
     }
     Ok(())

@@ -179,23 +179,31 @@ pub fn sentence(model: &Model) -> Option<String> {
 /// are in [`drawing::sentences`].
 pub fn change_to_drawing(model: &Model) -> Option<String> {
     let defended = |fault| defence::sentence(model, fault);
+    let setting = |fault| drawing_setting(model, fault);
     let Some(effect) = current(model) else {
-        return baseline::added_faults(model).into_iter().find_map(defended);
+        // A link or a reload keeps the faults, but not the last change.
+        let faults = || baseline::added_faults(model).into_iter();
+        return faults().find_map(defended).or_else(|| faults().find_map(setting)).or_else(|| {
+            let entry = lightcone_faults::find(faults().next()?)?;
+            Some(say!("effect.switched-off", assumption = settings::switch_name(model, entry)))
+        });
     };
     let fault = effect.fault.filter(|id| fit::is_adjustable(model, id));
-    let setting = fault.and_then(|fault| match fault {
-        ids::LATENCY => Some(say!("drawing.latency").to_owned()),
-        _ => {
-            let mut story = Story::of(model.engine(), fault, &[]);
-            if let Some(message) = named_message(model) {
-                story.focus_on(message);
-            }
-            let bill = story.bill().map(|what| say!("caption.sentence", what));
-            bill.map(|bill| format!("{bill} {}", say!("effect.batch"))).or_else(|| story.setting())
-        }
-    });
-    let change = fault.and_then(defended).or(setting).unwrap_or_else(|| effect.says.clone());
+    let change = fault.and_then(defended).or_else(|| setting(fault?)).unwrap_or_else(|| effect.says.clone());
     Some([&[change], &effect.missing[..]].concat().join(" "))
+}
+
+/// Describes how `fault` is set in a drawing's run.
+fn drawing_setting(model: &Model, fault: &'static str) -> Option<String> {
+    if fault == ids::LATENCY {
+        return Some(say!("drawing.latency").to_owned());
+    }
+    let mut story = Story::of(model.engine(), fault, &[]);
+    if let Some(message) = named_message(model) {
+        story.focus_on(message);
+    }
+    let bill = story.bill().map(|what| say!("caption.sentence", what));
+    bill.map(|bill| format!("{bill} {}", say!("effect.batch"))).or_else(|| story.setting())
 }
 
 /// Describes a change that is followed by the story of an earlier `fault`. It names that fault, because the story

@@ -3,7 +3,7 @@
 use lightcone_analysis::outline::Outline;
 use lightcone_app::Model;
 use lightcone_app::editor::Stamps;
-use lightcone_app::lab::drawing;
+use lightcone_app::lab::{drawing, pin};
 use lightcone_formats::notation::Figure;
 
 use super::opening;
@@ -27,7 +27,8 @@ pub(crate) fn open_imported(page: Page, figure: &Figure, outline: &Outline, stam
 fn open_with(page: Page, is_vertical: bool, run: impl FnOnce(&mut Model) -> Result<(), String>) {
     opening::leave_link(page);
     page.change(|model| match run(model) {
-        Ok(()) => model.view.look.is_vertical = is_vertical,
+        // A pinned run needs a diagram that runs rightwards.
+        Ok(()) => model.view.look.is_vertical = is_vertical && !pin::is_on(model),
         Err(why) => model.notice(why),
     });
     guided::show(page, false);

@@ -65,6 +65,9 @@ impl Narrator<'_> {
                 sentences.extend(self.timing(!sentences.is_empty()));
             }
             sentences.extend(reordered);
+            if retries {
+                sentences.extend(self.unretried());
+            }
             sentences.truncate(MAX_SENTENCES);
             return sentences;
         }

@@ -3,7 +3,7 @@
 use lightcone_diagram::defended::{self, Rejection};
 use lightcone_diagram::words::carried;
 use lightcone_engine::base::{EventId, MessageId, NodeId};
-use lightcone_engine::sim::{EventKind, NodeStatus, Trace};
+use lightcone_engine::sim::{EventKind, NodeStatus};
 use lightcone_faults::{defences, fates};
 use lightcone_words::say;
 
@@ -41,7 +41,7 @@ pub(super) fn turn(model: &Model, event: EventId, is_shown: &dyn Fn(EventId) -> 
         .filter(|kind| !hides_write || *kind != EventKind::Write)
         .find_map(last)
         .unwrap_or(event);
-    let (name, what) = (name(trace, trace.node(main)), label(model, main, MAX_LABEL));
+    let (name, what) = (name(model, trace.node(main)), label(model, main, MAX_LABEL));
     let is_like =
         |it: &&EventId| trace.kind(**it) == EventKind::Send && label(model, **it, MAX_LABEL) == what;
     let mut receivers = vec![false; trace.nodes()];
@@ -74,7 +74,7 @@ pub(super) fn single_event(model: &Model, event: EventId) -> String {
 /// Describes a lost message, such as `“done 1” never reaches Kourou`.
 pub(super) fn lost(model: &Model, message: MessageId) -> String {
     let trace = model.trace();
-    let to = name(trace, trace.receiver(message));
+    let to = name(model, trace.receiver(message));
     let reason = Rejection::drawn(trace, message).map(Rejection::reason);
     let is_resent = defended::resends(trace, message) > 0;
     // Even if the run ends first, a sender that resends has not given up, so "never" would be false.
@@ -124,9 +124,9 @@ fn fits(text: &str) -> bool {
 fn sentence(model: &Model, event: EventId, label: &str) -> String {
     let trace = model.trace();
     let message = trace.message(event).filter(|_| !trace.is_with_outside(event));
-    let to = message.map(|it| name(trace, trace.receiver(it)));
-    let from = message.map(|it| name(trace, trace.sender(it)));
-    let name = name(trace, trace.node(event));
+    let to = message.map(|it| name(model, trace.receiver(it)));
+    let from = message.map(|it| name(model, trace.sender(it)));
+    let name = name(model, trace.node(event));
     match (trace.kind(event), to.zip(from)) {
         (EventKind::Crash, _) if drawing::may_be_person(model, trace.node(event)) => {
             say!("caption.person-stops", name)
@@ -162,11 +162,11 @@ fn sentence(model: &Model, event: EventId, label: &str) -> String {
     }
 }
 
-fn name(trace: &Trace, node: NodeId) -> String {
-    let name = trace.shown_name(node);
+fn name(model: &Model, node: NodeId) -> String {
+    let name = model.trace().shown_name(node);
     // A log's process may be named `[main]`.
-    let own = Some(gist(name, MAX_NAME)).filter(|it| !it.is_empty());
-    own.unwrap_or_else(|| gist(&name.replace(|it| nesting(it) != 0, " "), MAX_NAME))
+    let own = Some(gist(model, name, MAX_NAME)).filter(|it| !it.is_empty());
+    own.unwrap_or_else(|| gist(model, &name.replace(|it| nesting(it) != 0, " "), MAX_NAME))
 }
 
 /// Returns a name for `event` of at most `words` words. Uses the text drawn on its message if that needs no
@@ -174,22 +174,29 @@ fn name(trace: &Trace, node: NodeId) -> String {
 fn label(model: &Model, event: EventId, words: usize) -> String {
     let trace = model.trace();
     let chip = trace.message(event).and_then(|message| Some(carried(Subject::of(model).engine()?, message)));
-    let is_plain = |chip: &String| !chip.is_empty() && gist(chip, words) == *chip;
-    chip.filter(is_plain).unwrap_or_else(|| gist(&trace.spoken_label(event), words))
+    let is_plain = |chip: &String| !chip.is_empty() && gist(model, chip, words) == *chip;
+    chip.filter(is_plain).unwrap_or_else(|| gist(model, &trace.spoken_label(event), words))
 }
 
-/// Returns the first `words` words of `text`, omitting anything in brackets. Truncation is marked with `…`.
-fn gist(text: &str, words: usize) -> String {
+/// Returns the first `words` words of `text`. Truncation is marked with `…`.
+fn gist(model: &Model, text: &str, words: usize) -> String {
+    // In a drawing, brackets are part of what the author wrote, as in `PUT /{tenant}`, and not a payload.
+    let text = if drawing::current(model).is_some() { text.to_owned() } else { without_payload(text) };
+    let all: Vec<&str> = text.split_whitespace().collect();
+    let kept: String = all[..words.min(all.len())].join(" ").chars().take(MAX_CHARACTERS).collect();
+    let mark = if kept == all.join(" ") { "" } else { "…" };
+    [kept.trim_end().trim_end_matches(SEPARATORS), mark].concat()
+}
+
+/// Removes anything in brackets, and the separators that are then left standing alone.
+fn without_payload(text: &str) -> String {
     let (mut outside, mut depth) = (String::new(), 0_u32);
     for letter in text.chars() {
         depth = depth.saturating_add_signed(nesting(letter));
         outside.push(if depth == 0 && nesting(letter) == 0 { letter } else { ' ' });
     }
-    let all: Vec<&str> =
-        outside.split_whitespace().filter(|word| !word.trim_matches(SEPARATORS).is_empty()).collect();
-    let kept: String = all[..words.min(all.len())].join(" ").chars().take(MAX_CHARACTERS).collect();
-    let mark = if kept == all.join(" ") { "" } else { "…" };
-    [kept.trim_end().trim_end_matches(SEPARATORS), mark].concat()
+    let words = outside.split_whitespace().filter(|word| !word.trim_matches(SEPARATORS).is_empty());
+    Vec::from_iter(words).join(" ")
 }
 
 /// Punctuation to clean up after shortening a label, such as a colon that preceded a removed payload.

@@ -4,7 +4,7 @@ use lightcone_course::scenes::drawing::StepKind;
 use lightcone_course::scenes::drawing::sequence::{Line, Role, Sequence};
 use lightcone_words::say;
 
-use super::{Cause, Narrator, Sentence, plain};
+use super::{Narrator, Sentence, plain};
 use crate::Selection;
 use crate::logic::queries::Caption;
 use crate::state::titles;
@@ -125,10 +125,10 @@ impl Narrator<'_> {
                 && !self.is_loss_noticed(&held)
             {
                 let from = self.node(self.run.plan.send_of(arrow).lane);
-                sentences.push(Sentence {
-                    text: say!("drawing.unnoticed", what = self.message(arrow), from),
-                    subject,
-                });
+                let text = self
+                    .reply_drawn_as_lost(arrow)
+                    .unwrap_or_else(|| say!("drawing.unnoticed", what = self.message(arrow), from));
+                sentences.push(Sentence { text, subject });
             }
         }
         sentences
@@ -156,7 +156,7 @@ impl Narrator<'_> {
                 say!(
                     "drawing.cannot-tell",
                     node,
-                    what = self.step(effect.end()),
+                    what = self.event(effect.end()),
                     place = self.node(effect.to)
                 )
             }
@@ -170,30 +170,33 @@ impl Narrator<'_> {
         sequence.lines.iter().any(|line| counts_it(line) && self.has_happened(line.step))
     }
 
-    /// Says what the duplicate arrival `receive` has repeated, beyond the effects that are already `named`.
-    fn repetition(&self, sequence: &Sequence, receive: usize, named: &mut Vec<usize>) -> Option<String> {
+    /// Returns the most telling step that the duplicate arrival `receive` has repeated, and says what it has repeated.
+    fn repetition(&self, sequence: &Sequence, receive: usize) -> Option<(usize, String)> {
         let index = sequence.line_of(receive)?;
-        let effects = self.run.repeated_effects(index..index + 1);
+        let mut effects = sequence.effects(index);
+        let all = self.run.repeated();
+        effects.retain(|it| {
+            let step = sequence.lines[*it].end();
+            all.contains(&step) && self.is_repeated_by(step, receive)
+        });
+        let effects = sequence.most_telling(effects);
         let Some((&first, others)) = effects.split_first() else {
             let (node, times) = (self.node_of(receive), self.times(receive));
             return (sequence.lines[index].role == Role::Request)
-                .then(|| say!("drawing.handled", node, what = self.step(receive), times));
+                .then(|| (receive, say!("drawing.handled", node, what = self.step(receive), times)));
         };
-        if named.contains(&first) {
-            return None;
-        }
-        named.extend(&effects);
-        let repeated = self.happened_again(sequence.lines[first].end());
+        let step = sequence.lines[first].end();
+        let repeated = self.happened_again(step);
         let others = Vec::from_iter(others.iter().map(|it| self.located(&sequence.lines[*it])));
         if others.is_empty() {
-            return Some(repeated);
+            return Some((step, repeated));
         }
         let others = titles::listed(&Vec::from_iter(others.iter().map(String::as_str)));
-        Some(say!("drawing.also-repeated", repeated, others))
+        Some((step, say!("drawing.also-repeated", repeated, others)))
     }
 
     fn located(&self, effect: &Line) -> String {
-        say!("review.at", what = self.step(effect.end()), node = self.node(effect.to))
+        say!("review.at", what = self.event(effect.end()), node = self.node(effect.to))
     }
 
     /// Returns an effect on another lane that a handler has caused before it should have caused `missing`.
@@ -209,10 +212,6 @@ impl Narrator<'_> {
         None
     }
 
-    fn happened_again(&self, step: usize) -> String {
-        say!("drawing.happened", what = self.step(step), times = self.times(step), node = self.node_of(step))
-    }
-
     /// Says that `effect` has happened again, and names a later effect on its lane that it has thus followed.
     fn overwriting(&self, sequence: &Sequence, effect: usize) -> String {
         let (line, events) = (&sequence.lines[effect], &self.run.occurrences);
@@ -223,7 +222,7 @@ impl Narrator<'_> {
         };
         let later = (effect + 1..sequence.lines.len()).filter(|it| sequence.effects(*it) == [*it]);
         match later.map(|it| &sequence.lines[it]).find(is_followed) {
-            Some(other) => say!("drawing.again-after", repeated, other = self.step(other.end())),
+            Some(other) => say!("drawing.again-after", repeated, other = self.event(other.end())),
             None => repeated,
         }
     }
@@ -231,18 +230,17 @@ impl Narrator<'_> {
     /// Explains each duplicate that was not detected, by the effects that it repeats.
     pub(super) fn repeated_in(&self, sequence: &Sequence) -> Vec<Sentence> {
         let repeated = self.run.repeated();
-        let mut named = Vec::new();
         let mut sentences = Vec::new();
-        for (receive, Cause { clause, message }) in self.duplicates() {
+        for (receive, cause) in self.duplicates() {
             if !repeated.contains(&receive) {
                 continue;
             }
-            let text = match self.repetition(sequence, receive, &mut named) {
-                Some(effect) => say!("drawing.as-a-result", cause = clause, effect),
-                None => say!("caption.sentence", what = clause),
-            };
-            sentences
-                .push(self.with_forgetting(receive, Sentence { text, subject: Selection::Message(message) }));
+            sentences.push(match self.repetition(sequence, receive) {
+                Some((step, effect)) => self.as_a_result(receive, &cause, step, &effect),
+                None => {
+                    self.with_forgetting(receive, plain(&cause.clause, Selection::Message(cause.message)))
+                }
+            });
         }
         sentences
     }
@@ -266,19 +264,18 @@ impl Narrator<'_> {
             );
         }
         if let Some(effect) = Self::effect_among(sequence, &missing) {
-            let (what, node) = (self.step(effect.end()), self.node(effect.to));
+            let (what, node) = (self.event(effect.end()), self.node(effect.to));
             let omission = say!("drawing.never-happened", what, node);
             let Some(done) = self.done_before(sequence, effect) else { return caption(omission, true) };
-            let (what, node) = (self.step(done.end()), self.node(done.to));
+            let (what, node) = (self.event(done.end()), self.node(done.to));
             return caption(say!("drawing.although", omission, what, node), true);
         }
         if let Some(&last) = missing.last() {
             return caption(say!("drawing.never", node = self.node_of(last), what = self.action(last)), true);
         }
         if let Some((step, _)) = self.run.first_repetition() {
-            let (node, what, times) = (self.node_of(step), self.action(step), self.times(step));
             return match self.run.plan.steps[step].kind {
-                StepKind::Send | StepKind::Receive => caption(say!("drawing.did", node, what, times), true),
+                StepKind::Send | StepKind::Receive => caption(self.did_again(step), true),
                 _ => caption(self.happened_again(step), true),
             };
         }

@@ -22,14 +22,49 @@ fn either(mut items: Vec<String>) -> Option<String> {
     })
 }
 
+/// Returns the position of `item` among `alike`, counted from 1, unless it is the only one.
+fn position(item: usize, alike: &[usize]) -> Option<usize> {
+    let index = alike.iter().position(|it| *it == item)?;
+    (alike.len() > 1).then_some(index + 1)
+}
+
 impl Narrator<'_> {
-    pub(super) fn quoted(&self, text: &str) -> String {
-        let mut text = text.to_owned();
+    /// Returns the part of `label` that a sentence quotes.
+    fn shown<'t>(&self, label: &'t str) -> &'t str {
         let max = if self.run.plan.is_imported() { MAX_IMPORTED_LABEL } else { MAX_LABEL };
-        if let Some((end, _)) = text.char_indices().nth(max) {
-            text.replace_range(end.., "…");
+        label.char_indices().nth(max).map_or(label, |(end, _)| &label[..end])
+    }
+
+    /// Quotes `label`, with its `position` among equal labels if it has one.
+    fn quoted(&self, label: &str, position: Option<usize>) -> String {
+        let shown = self.shown(label);
+        let what = say!("drawing.quoted", text = [shown, if shown == label { "" } else { "…" }].concat());
+        match position {
+            None => what,
+            Some(1) => say!("drawing.first", what),
+            Some(2) => say!("drawing.second", what),
+            Some(3) => say!("drawing.third", what),
+            Some(n) => say!("drawing.nth", what, n),
         }
-        say!("drawing.quoted", text)
+    }
+
+    /// Returns the sender and the receiver of `arrow`.
+    fn ends(&self, arrow: usize) -> (NodeId, NodeId) {
+        (self.run.plan.send_of(arrow).lane, self.run.plan.arrows[arrow].to)
+    }
+
+    /// Returns the arrows whose labels read like that of `arrow`: those on its link, including itself, and the others.
+    fn namesakes(&self, arrow: usize) -> (Vec<usize>, Vec<usize>) {
+        let label = |arrow: usize| self.shown(&self.run.plan.send_of(arrow).label);
+        let alike = (0..self.run.plan.arrows.len()).filter(|it| label(*it) == label(arrow));
+        alike.partition(|it| self.ends(*it) == self.ends(arrow))
+    }
+
+    /// Returns the position of the local event `step` among those with its lane and label, unless it is the only one.
+    fn local_position(&self, step: usize) -> Option<usize> {
+        let steps = &self.run.plan.steps;
+        let identity = |it: usize| (steps[it].lane, steps[it].kind, self.shown(&steps[it].label));
+        position(step, &Vec::from_iter((0..steps.len()).filter(|it| identity(*it) == identity(step))))
     }
 
     /// Says how often `step` has happened.
@@ -61,36 +96,78 @@ impl Narrator<'_> {
     /// Returns the noun for an arrow without a label, with its place among the messages on its link if there are
     /// several.
     fn unnamed(&self, arrow: usize) -> String {
-        let plan = self.run.plan;
-        let ends = |arrow: usize| (plan.send_of(arrow).lane, plan.arrows[arrow].to);
-        let on_link = || (0..plan.arrows.len()).filter(|it| ends(*it) == ends(arrow));
-        match on_link().take_while(|it| *it <= arrow).count() {
-            _ if on_link().count() == 1 => say!("drawing.message").to_owned(),
-            1 => say!("drawing.first-message").to_owned(),
-            2 => say!("drawing.second-message").to_owned(),
-            3 => say!("drawing.third-message").to_owned(),
-            n => say!("drawing.nth-message", n),
+        let on_link = (0..self.run.plan.arrows.len()).filter(|it| self.ends(*it) == self.ends(arrow));
+        match position(arrow, &Vec::from_iter(on_link)) {
+            None => say!("drawing.message").to_owned(),
+            Some(1) => say!("drawing.first-message").to_owned(),
+            Some(2) => say!("drawing.second-message").to_owned(),
+            Some(3) => say!("drawing.third-message").to_owned(),
+            Some(n) => say!("drawing.nth-message", n),
         }
     }
 
     /// Names an arrow, with as much detail as distinguishes it from the others.
     pub(super) fn message(&self, arrow: usize) -> String {
-        let plan = self.run.plan;
-        let send = plan.send_of(arrow);
-        let to = plan.arrows[arrow].to;
-        let mut namesakes =
-            (0..plan.arrows.len()).filter(|it| *it != arrow && plan.send_of(*it).label == send.label);
+        let send = self.run.plan.send_of(arrow);
+        let (sender, receiver) = self.ends(arrow);
+        let (from, to) = (self.node(sender), self.node(receiver));
+        if send.label.is_empty() && send.name.is_empty() {
+            return say!("drawing.senders-to", from, what = self.unnamed(arrow), to);
+        }
+        if send.label.is_empty() {
+            return say!("drawing.from-event", from, name = send.name);
+        }
+        let (on_link, others) = self.namesakes(arrow);
+        let what = self.quoted(&send.label, position(arrow, &on_link));
+        let shares_sender = others.iter().any(|it| self.ends(*it).0 == sender);
+        let shares_receiver = others.iter().any(|it| self.ends(*it).1 == receiver);
+        match (on_link.len() > 1, shares_sender, shares_receiver) {
+            (true, true, _) | (false, true, true) => say!("drawing.senders-to", from, what, to),
+            (true, false, _) => say!("drawing.senders", from, what),
+            (false, false, true) => say!("drawing.from", label = what, from),
+            (false, ..) if others.is_empty() => what,
+            (false, ..) => say!("drawing.to", label = what, to),
+        }
+    }
+
+    /// Names `arrow` as the object of its receiver's verb.
+    fn received(&self, arrow: usize) -> String {
+        let send = self.run.plan.send_of(arrow);
         let from = self.node(send.lane);
         if send.label.is_empty() && send.name.is_empty() {
-            say!("drawing.senders-to", from, what = self.unnamed(arrow), to = self.node(to))
-        } else if send.label.is_empty() {
-            say!("drawing.from-event", from, name = send.name)
-        } else if namesakes.clone().next().is_none() {
-            self.quoted(&send.label)
-        } else if namesakes.any(|it| plan.arrows[it].to == to) {
-            say!("drawing.from", label = self.quoted(&send.label), from)
+            return say!("drawing.senders", from, what = self.unnamed(arrow));
+        }
+        if send.label.is_empty() {
+            return self.message(arrow);
+        }
+        let (on_link, others) = self.namesakes(arrow);
+        let what = self.quoted(&send.label, position(arrow, &on_link));
+        if on_link.len() > 1 {
+            say!("drawing.senders", from, what)
+        } else if others.iter().any(|it| self.ends(*it).1 == self.ends(arrow).1) {
+            say!("drawing.from", label = what, from)
         } else {
-            say!("drawing.to", label = self.quoted(&send.label), to = self.node(to))
+            what
+        }
+    }
+
+    /// Names the step that sends `arrow` as the object of its sender's verb.
+    fn sent(&self, arrow: usize) -> String {
+        let plan = self.run.plan;
+        let (send, to) = (plan.send_of(arrow), self.node(plan.arrows[arrow].to));
+        if send.label.is_empty() {
+            return say!("drawing.its-to", what = self.unnamed(arrow), to);
+        }
+        let (on_link, others) = self.namesakes(arrow);
+        let what = self.quoted(&send.label, position(arrow, &on_link));
+        // The other arrows of a broadcast belong to the same step.
+        let is_other_step =
+            |it: &usize| self.ends(*it).0 == send.lane && plan.arrows[*it].send != plan.arrows[arrow].send;
+        match (on_link.len() > 1, others.iter().any(is_other_step)) {
+            (true, true) => say!("drawing.its-to", what, to),
+            (true, false) => say!("drawing.its", what),
+            (false, true) => say!("drawing.to", label = what, to),
+            (false, false) => what,
         }
     }
 
@@ -99,24 +176,26 @@ impl Narrator<'_> {
         let plan = self.run.plan;
         let step = &plan.steps[index];
         if let Some(arrow) = plan.received_by(index) {
-            let send = plan.send_of(arrow);
-            if send.label.is_empty() && send.name.is_empty() {
-                return say!("drawing.senders", from = self.node(send.lane), what = self.unnamed(arrow));
-            }
-            let is_namesake = |it: usize| {
-                it != arrow && plan.arrows[it].to == step.lane && plan.send_of(it).label == send.label
-            };
-            let is_clear = !send.label.is_empty() && !(0..plan.arrows.len()).any(is_namesake);
-            return if is_clear { self.quoted(&send.label) } else { self.message(arrow) };
+            return self.received(arrow);
         }
-        match plan.sent_by(index).next() {
-            _ if !step.label.is_empty() => self.quoted(&step.label),
-            Some(arrow) => {
-                say!("drawing.its-to", what = self.unnamed(arrow), to = self.node(plan.arrows[arrow].to))
-            }
-            None if step.name.is_empty() => say!("drawing.local-event").to_owned(),
-            None => say!("drawing.event", name = step.name),
+        if let Some(arrow) = plan.sent_by(index).next() {
+            return self.sent(arrow);
         }
+        match self.local_position(index) {
+            _ if step.label.is_empty() && step.name.is_empty() => say!("drawing.local-event").to_owned(),
+            _ if step.label.is_empty() => say!("drawing.event", name = step.name),
+            None => self.quoted(&step.label, None),
+            position => say!("drawing.its", what = self.quoted(&step.label, position)),
+        }
+    }
+
+    /// Names a receive or a local event as the subject of a clause, where "its" would have no antecedent.
+    pub(super) fn event(&self, index: usize) -> String {
+        let (label, position) = (&self.run.plan.steps[index].label, self.local_position(index));
+        if label.is_empty() || position.is_none() {
+            return self.step(index);
+        }
+        say!("drawing.senders", from = self.node_of(index), what = self.quoted(label, position))
     }
 
     /// Says what a step does, as in `sent “paid”`.

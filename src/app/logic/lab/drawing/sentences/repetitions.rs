@@ -106,34 +106,86 @@ impl Narrator<'_> {
         seconds.into_iter().filter_map(|(event, step)| Some((step, self.duplicate(step, event)?))).collect()
     }
 
-    pub(super) fn repeated(&self) -> Vec<Sentence> {
-        let plan = self.run.plan;
-        let repeated = self.run.repeated();
-        let mut named = Vec::new();
-        let sentence = |(receive, cause): (usize, Cause)| {
-            let affected = || plan.dependents(&[receive]).into_iter().filter(|it| repeated.contains(it));
-            let local =
-                affected().find(|it| matches!(plan.steps[*it].kind, StepKind::Local | StepKind::Decide));
-            let step = local.or_else(|| affected().next_back())?;
-            if named.contains(&step) {
-                return Some(plain(&cause.clause, Selection::Message(cause.message)));
+    /// Returns the receive whose duplicate has caused the occurrence of `step` with the index `nth`.
+    fn origin(&self, step: usize, nth: usize) -> Option<usize> {
+        let (plan, trace) = (self.run.plan, self.run.trace);
+        let Some(arrow) = plan.received_by(step) else { return self.origin(self.trigger(step, nth)?, nth) };
+        // The sender has sent one of these for each occurrence of its own step.
+        let originals = || self.run.transmissions[arrow].iter().filter(|it| !trace.is_retry(**it));
+        let mut sends = Vec::new();
+        for event in self.run.occurrences[step].get(..=nth)? {
+            match originals().position(|it| Some(*it) == trace.message(*event)) {
+                Some(send) if !sends.contains(&send) => sends.push(send),
+                _ => return Some(step),
             }
-            named.push(step);
-            let times = self.times(step);
-            let node = self.node_of(step);
-            let effect = match local {
-                Some(_) => say!("drawing.happened", what = self.step(step), times, node),
-                None => say!("drawing.did", node, what = self.action(step), times),
-            };
-            let text = match self.run.occurrences[step].len() {
-                2 => say!("drawing.as-a-result", cause = cause.clause, effect),
-                _ => say!("drawing.with-other-duplicates", cause = cause.clause, effect),
-            };
-            Some(self.with_forgetting(receive, Sentence { text, subject: Selection::Message(cause.message) }))
+        }
+        self.origin(plan.arrows[arrow].send, sends.into_iter().max()?)
+    }
+
+    /// Returns the receive that has started the occurrence of a send or local `step` with the index `nth`.
+    fn trigger(&self, step: usize, nth: usize) -> Option<usize> {
+        if let Some(sequence) = self.run.plan.sequence() {
+            return sequence.lines[sequence.lines[sequence.line_of(step)?].handles?].arrival;
+        }
+        let receives = self.run.plan.block(step).receives.iter();
+        let (_, first) = receives.filter_map(|it| Some((*self.run.occurrences[*it].get(nth)?, *it))).min()?;
+        Some(first)
+    }
+
+    /// Returns whether `step`, which has happened again, first did so because of a duplicate of `receive`.
+    pub(super) fn is_repeated_by(&self, step: usize, receive: usize) -> bool {
+        self.origin(step, 1) == Some(receive)
+    }
+
+    /// Says that the duplicate of `receive` has had `effect`, which tells how often `step` has happened.
+    pub(super) fn as_a_result(&self, receive: usize, cause: &Cause, step: usize, effect: &str) -> Sentence {
+        let text = if [receive, step].iter().all(|it| self.run.occurrences[*it].len() == 2) {
+            say!("drawing.as-a-result", cause = cause.clause, effect)
+        } else {
+            say!("drawing.with-other-duplicates", cause = cause.clause, effect)
         };
-        let mut sentences = Vec::from_iter(self.duplicates().into_iter().filter_map(sentence));
-        sentences.dedup_by(|later, earlier| earlier.text.starts_with(&later.text));
+        self.with_forgetting(receive, Sentence { text, subject: Selection::Message(cause.message) })
+    }
+
+    /// Explains each duplicate that was not detected, beginning with those that have repeated further steps.
+    pub(super) fn repeated(&self) -> Vec<Sentence> {
+        let (plan, repeated) = (self.run.plan, self.run.repeated());
+        let origins = Vec::from_iter(repeated.iter().map(|it| self.origin(*it, 1)));
+        let (mut sentences, mut minor) = (Vec::new(), Vec::new());
+        for (receive, cause) in self.duplicates() {
+            let own = repeated.iter().zip(&origins).filter(|(_, origin)| **origin == Some(receive));
+            let affected = Vec::from_iter(own.map(|(step, _)| *step));
+            let local = affected
+                .iter()
+                .find(|it| matches!(plan.steps[**it].kind, StepKind::Local | StepKind::Decide));
+            // The count of a send leaves out its retries, and so would contradict the picture.
+            let last = affected.iter().rfind(|it| !self.is_retried(**it));
+            let Some(&step) = local.or(last) else { continue };
+            let effect = match local {
+                Some(_) => self.happened_again(step),
+                None => self.did_again(step),
+            };
+            let list = if step == receive { &mut minor } else { &mut sentences };
+            list.push(self.as_a_result(receive, &cause, step, &effect));
+        }
+        sentences.append(&mut minor);
         sentences
+    }
+
+    /// Returns whether `step` is a send whose message has been retried.
+    fn is_retried(&self, step: usize) -> bool {
+        let mut messages = self.run.transmissions[self.run.plan.sent_by(step)].iter().flatten();
+        messages.any(|it| self.run.trace.is_retry(*it))
+    }
+
+    /// Says how often a receive or a local event has happened.
+    pub(super) fn happened_again(&self, step: usize) -> String {
+        say!("drawing.happened", what = self.event(step), times = self.times(step), node = self.node_of(step))
+    }
+
+    /// Says how often a node has sent or received a message.
+    pub(super) fn did_again(&self, step: usize) -> String {
+        say!("drawing.did", node = self.node_of(step), what = self.action(step), times = self.times(step))
     }
 
     /// Describes the first retry and the first detected duplicate of a run whose steps all happened once.

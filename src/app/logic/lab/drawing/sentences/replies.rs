@@ -1,18 +1,52 @@
-//! Explains why nobody retries a lost message of a hand drawing, and where a reply would make them.
+//! Explains why nobody retries a lost message of a drawing, and where a reply would make them.
 
 use lightcone_course::scenes::drawing::StepKind;
 use lightcone_words::say;
 
-use super::Narrator;
+use super::{Narrator, Sentence};
+use crate::Selection;
 
 impl Narrator<'_> {
     /// Says why the loss of `arrow` goes unnoticed, and which change to the drawing would cause a retry.
     pub(super) fn missing_reply(&self, arrow: usize) -> String {
         let plan = self.run.plan;
         let (from, to) = (self.node(plan.send_of(arrow).lane), self.node(plan.arrows[arrow].to));
-        self.surplus_reply(arrow)
+        self.reply_drawn_as_lost(arrow)
+            .or_else(|| self.surplus_reply(arrow))
             .or_else(|| self.misplaced_reply(arrow))
             .unwrap_or_else(|| say!("drawing.no-reply-waits", what = self.message(arrow), from, to))
+    }
+
+    /// Explains why `request` is never retried, if the message that would answer it is drawn as lost.
+    pub(super) fn reply_drawn_as_lost(&self, request: usize) -> Option<String> {
+        let plan = self.run.plan;
+        let (sender, arrivals) = (plan.send_of(request).lane, &plan.arrows[request].receives);
+        let reply = if let Some(sequence) = plan.sequence() {
+            let line = sequence.lines.iter().find(|it| it.arrow == Some(request))?;
+            sequence.lines[line.reply?].arrow?
+        } else {
+            let is_answer = (0..request).filter_map(|it| plan.answer(it)).any(|it| arrivals.contains(&it));
+            if is_answer || plan.answer(request).is_some() {
+                return None;
+            }
+            let dependents = plan.dependents(arrivals);
+            plan.arrows.iter().position(|it| it.to == sender && dependents.contains(&it.send))?
+        };
+        let (from, what) = (self.node(sender), self.step(plan.arrows[request].send));
+        let is_lost = plan.arrows[reply].receives.is_empty();
+        is_lost.then(|| say!("drawing.reply-drawn-lost", from, what, reply = self.message(reply)))
+    }
+
+    /// Explains the first request that stays unanswered by design, and so is not retried.
+    pub(super) fn unretried(&self) -> Option<Sentence> {
+        let arrows = &self.run.plan.arrows;
+        if arrows.iter().all(|it| !it.receives.is_empty()) {
+            return None;
+        }
+        (0..arrows.len()).find_map(|request| {
+            let subject = Selection::Message(*self.run.transmissions[request].first()?);
+            Some(Sentence { text: self.reply_drawn_as_lost(request)?, subject })
+        })
     }
 
     /// Returns whether the arrow `other` joins the same lanes as `arrow`, in the opposite direction.
