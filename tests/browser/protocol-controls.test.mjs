@@ -125,3 +125,30 @@ pageTest("playback stops at a harmless violation, which is not red, and Continue
   await button(page, "Run").waitFor();
   assert.equal(await button(page, "Step").getAttribute("aria-disabled"), "true");
 });
+
+pageTest("Ctrl+Z undoes, a remark stays clear of the rule panel, and a phone held sideways shows the caption with Step", { ...LAPTOP, hash: "#home/raft" }, async ({ page }) => {
+  const healthy = await headline(page);
+  await button(page, "Two of five crash").click();
+  await eventually.match(() => details(page), /key event 1 of/);
+  await page.getByRole("combobox", { name: "Timestamps" }).selectOption("vector");
+  await page.keyboard.press("PageDown");
+  await page.keyboard.press("PageDown");
+  await page.locator(".clock-remark:not(:empty)").waitFor();
+  const [remark, panel] = [await box(page, ".clock-remark"), await box(page, ".rule-panel")];
+  assert.ok(remark.y + remark.height <= panel.y, JSON.stringify([remark, panel]));
+  await button(page, "Close the rule").click();
+
+  for (const viewport of [{ width: 932, height: 400 }, { width: 750, height: 342 }]) {
+    await page.setViewportSize(viewport);
+    for (const top of [0, 130]) {
+      await page.evaluate((top) => scrollTo(0, top), top);
+      for (const selector of [".stage-caption", ".transport .primary"]) {
+        const { y, height } = await box(page, selector);
+        assert.ok(y >= 0 && y + height <= viewport.height, `${selector} at ${top} in ${viewport.width}`);
+      }
+    }
+  }
+
+  await page.keyboard.press("Control+z");
+  await eventually.equal(() => headline(page), healthy);
+});

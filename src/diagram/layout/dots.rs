@@ -9,7 +9,7 @@ use super::marks::is_rare;
 use super::spacing::NARROW_PITCH;
 use super::{Course, PictureBuilder};
 use crate::shape::{Point, distance_to_segment};
-use crate::view::Axis;
+use crate::view::{Axis, Window};
 
 /// Distance between two consecutive dots at one instant, in pixels.
 pub(super) const STEP: f64 = 14.0;
@@ -18,6 +18,9 @@ const SYMBOL_STEP: f64 = 19.0;
 /// Maximum distance by which a dot moves to avoid one at an earlier time, in pixels. Without a limit, a busy
 /// lane would drift away from the time axis.
 const MAX_DRIFT: f64 = 28.0;
+/// Maximum number of times that the visible range is extended for the dots beyond its end. Each time leaves less space
+/// for the earlier dots.
+const MAX_EXTENSIONS: usize = 3;
 /// Minimum distance between an arrow and the centre of a dot that it passes, in pixels.
 const CLEARANCE: f64 = 11.0;
 /// The distances from a dot at which an arrow may bend, as multiples of [`CLEARANCE`].
@@ -62,6 +65,36 @@ impl<'a> PictureBuilder<'a> {
         if self.space_dots(dots) {
             return;
         }
+        let mut movable = self.place_on_axis(dots);
+        for pass in 1..=MAX_EXTENSIONS {
+            let (old, end) = (self.frame, movable.iter().map(|index| self.dot_x[*index]).fold(0.0, f64::max));
+            // Pulling a long row back would put its first dots under the ticks of a much earlier time.
+            if !self.staging.extends_axis || end <= old.right + MAX_DRIFT {
+                break;
+            }
+            self.frame.window = Window::new(old.window.from, old.value(end));
+            if pass < MAX_EXTENSIONS {
+                movable = self.place_on_axis(dots);
+            } else {
+                self.dot_x.iter_mut().for_each(|x| *x = self.frame.x(old.value(*x)));
+            }
+        }
+        self.pull_back(dots, &movable);
+    }
+
+    /// Returns whether `x` lies between the time of a dot and the distant place to which the dot has moved. A tick there
+    /// would give the dot a wrong time.
+    pub(super) fn is_passed_by_dot(&self, x: f64) -> bool {
+        let dots = self.drawn_dots().map_or(&[][..], Dots::all);
+        dots.iter().zip(&self.dot_x).any(|(dot, moved)| {
+            let own = self.frame.x(self.source.index.place(self.source.trace, dot.first));
+            (moved - own).abs() > 2.0 * MAX_DRIFT && (own - x).abs() > 1.0 && (own < x) == (x < *moved)
+        })
+    }
+
+    /// Puts each dot at its time or after its causes. Returns the indices of those in the visible range of true time.
+    fn place_on_axis(&mut self, dots: &Dots) -> Vec<usize> {
+        self.dot_x.clear();
         let window = self.frame.window;
         let mut movable = Vec::new();
         for (index, dot) in dots.all().iter().enumerate() {
@@ -73,7 +106,7 @@ impl<'a> PictureBuilder<'a> {
             }
             self.dot_x.push(x);
         }
-        self.pull_back(dots, &movable);
+        movable
     }
 
     /// Moves those of the `movable` dots that have passed the end of the axis back onto it. Their causes make

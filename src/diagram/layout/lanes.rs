@@ -264,6 +264,7 @@ impl PictureBuilder<'_> {
             let all = (-4..).map(|nth| first.x + step * f64::from(nth)).take(200);
             minor = all.take_while(|x| *x <= frame.right).filter(|x| *x >= frame.left).collect();
         }
+        ticks.retain(|tick| !self.is_passed_by_dot(tick.x));
         let ends_at_present = self.card_size.is_some() || self.dock.is_some() || self.view.is_strip;
         if let Some(now) = self.now_x().filter(|_| ends_at_present && !self.source.trace.is_of_log()) {
             ticks.retain(|tick| tick.x <= now + 0.5);

@@ -49,7 +49,7 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
         .map(|label| label.at.x - label.font.extent(&label.text).0 / 2.0 - 12.0)
         .fold(frame.width, f64::min);
     let mut at = Point::new(16.0, y);
-    for text in notes(sheet).into_iter().chain(log_note(sheet)) {
+    for text in notes(sheet, end - at.x).into_iter().chain(log_note(sheet)) {
         let width = Font::Small.width(text);
         if at.x + width <= end {
             let (text, anchor, font) = (text.to_owned(), Anchor::Start, Font::Small);
@@ -77,17 +77,15 @@ fn log_note(sheet: &PictureBuilder<'_>) -> Option<&'static str> {
     (has_dashes && !sheet.staging.hides_cards).then(|| say!("legend.dashed-entries"))
 }
 
-/// Returns what a reader must know to compute the timestamps or cones on display from the dots and arrows.
-fn notes(sheet: &PictureBuilder<'_>) -> Vec<&'static str> {
+/// Returns what a reader must know to compute the timestamps or cones on display from the dots and arrows, the
+/// most important first. The notes share `width` pixels.
+fn notes(sheet: &PictureBuilder<'_>, width: f64) -> Vec<&'static str> {
     let is_counting = sheet.view.shows("stamps") || sheet.reach().is_some();
     let Some(dots) = sheet.dots().filter(|_| is_counting) else { return Vec::new() };
     let is_send = |event| sheet.source.trace.kind(event) == EventKind::Send;
     let relays =
         |dot: &Dot| is_send(dot.event) && dots.get(dot.event).is_some_and(|dot| dot.sender.is_some());
     let mut notes = Vec::new();
-    if sheet.picture.dots.iter().any(relays) {
-        notes.push(say!("legend.receives-then-sends"));
-    }
     // A dot counts only for later ones, so those after the last drawn dot do not matter.
     let mut is_drawn = vec![false; dots.all().len()];
     sheet
@@ -97,11 +95,15 @@ fn notes(sheet: &PictureBuilder<'_>) -> Vec<&'static str> {
         .filter_map(|dot| dots.index(dot.event))
         .for_each(|index| is_drawn[index] = true);
     let has_unseen_dots = is_drawn.iter().rev().skip_while(|is_drawn| !**is_drawn).any(|is_drawn| !is_drawn);
+    let full = say!("legend.outside-but-not-hidden");
     match (has_unseen_dots, dots.hides_events()) {
-        (true, true) => notes.push(say!("legend.outside-but-not-hidden")),
-        (true, false) => notes.push(say!("legend.outside")),
+        (true, true) if Font::Small.width(full) <= width => notes.push(full),
+        (true, _) => notes.push(say!("legend.outside")),
         (false, true) => notes.push(say!("legend.only-shown")),
         (false, false) => {}
+    }
+    if sheet.picture.dots.iter().any(relays) {
+        notes.push(say!("legend.receives-then-sends"));
     }
     notes
 }

@@ -55,6 +55,8 @@ pub enum Command {
     RunOrPause,
     /// Returns to the start of the run.
     Reset,
+    /// Undoes the last change to the run.
+    Undo,
     /// Jumps to the end of the recording, or runs the simulation to its end.
     ToEnd,
     /// Lets the user choose a condition at which to stop running.
@@ -196,6 +198,7 @@ pub const KEYS: &[Key] = {
         key(Lab, "ArrowRight", Step, say!("key.step")),
         key(Lab, "PageUp", StepBack, say!("key.step-back")),
         key(Lab, "ArrowLeft", StepBack, say!("key.step-back")),
+        Key { control: true, ..key(Lab, "z", Undo, say!("key.undo")) },
         key(Predict, "1", Answer(0), say!("key.choose-answer")),
         key(Predict, "2", Answer(1), say!("key.choose-answer")),
         key(Predict, "3", Answer(2), say!("key.choose-answer")),

@@ -12,6 +12,7 @@ use lightcone_app::shell::Screen;
 use lightcone_app::subject::Subject;
 use lightcone_app::{Dialog, LessonMsg, Model, Msg, PageMsg, Panel};
 use lightcone_course::scenes;
+use wasm_bindgen::JsCast;
 use web_sys::{Event, KeyboardEvent};
 
 use crate::kit::el::{El, el};
@@ -226,12 +227,16 @@ fn skip(event: Event) {
     }
 }
 
-/// Returns whether an arrow or page key steps through the Lab's run, rather than going to the focused element.
+/// Returns whether a key acts on the Lab's run, rather than going to the focused element.
 fn steps_in_lab(page: Page, event: &KeyboardEvent) -> bool {
     // A presentation remote must keep working after the lecturer has changed a setting.
     let users = match event.key().starts_with("Arrow") {
         true => {
             "textarea, code-editor, select, input:not([type=checkbox]), [role=slider], [role=application]"
+        }
+        // A text field has its own undo.
+        false if event.ctrl_key() || event.meta_key() => {
+            "textarea, code-editor, input:not([type=checkbox], [type=radio], [type=range])"
         }
         false => "textarea, code-editor",
     };
@@ -281,6 +286,12 @@ fn on_key(page: Page, event: &KeyboardEvent) {
         Command::StepBack => page.send(Msg::StepBack),
         Command::RunOrPause => page.run_or_pause(),
         Command::Reset => page.send(Msg::Reset),
+        // Going through the button keeps the Lab's code out of the lessons' download.
+        Command::Undo => {
+            if let Ok(Some(button)) = document().query_selector(".to-undo") {
+                button.unchecked_ref::<web_sys::HtmlElement>().click();
+            }
+        }
         Command::ToEnd => crate::session::lab::transport::to_end(page),
         Command::RunUntil => page.open(Dialog::Until),
         Command::Palette if !page.is_guided.get_untracked() => page.arrange(PageMsg::Open(Panel::Palette)),

@@ -2,10 +2,10 @@
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Act, Action, Position};
-use lightcone_words::say;
 
+use super::moment::Moment;
 use super::undo::{ChangeKind, is_at_end, run_to_end};
-use super::{effect, protocol, scenario};
+use super::{effect, protocol};
 use crate::logic::lesson::hand_actions::{self, HandButton};
 use crate::logic::lesson::protocol_task;
 use crate::state::session::Session;
@@ -19,10 +19,9 @@ pub fn crashable(model: &Model) -> Vec<NodeId> {
     shown.filter(|node| model.engine().check(&Act::Crash(*node)).is_ok()).collect()
 }
 
-/// Returns the name of `node` in a menu, which says if it leads.
+/// Returns the name of `node` in a menu, which says if it leads now.
 pub fn menu_name(model: &Model, node: NodeId) -> String {
-    let name = model.shown_name(node);
-    if scenario::leader(model) == Some(node) { say!("edits.leader", name) } else { name.to_owned() }
+    Moment::Now.menu_names(model)(node)
 }
 
 /// Returns the crashed nodes that can restart now.

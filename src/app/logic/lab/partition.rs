@@ -5,6 +5,7 @@ use lightcone_engine::sim::Act;
 use lightcone_words::say;
 
 use super::actions;
+use super::moment::Moment;
 use super::protocol::edits::{self, Offer};
 use crate::Model;
 use crate::state::lab::edit::{Edit, When};
@@ -46,8 +47,9 @@ pub fn around(model: &Model, node: NodeId, when: When) -> Vec<Offer> {
     let others = all.iter().filter(|group| nodes > 3 && group.len() == 1 && group[0] != node);
     let pairs = others.map(|other| vec![node, other[0]]);
     let larger = all.iter().filter(|group| group.len() > 2 && group.contains(&node)).cloned();
+    let name = Moment::of_menu(when).menu_names(model);
     let offer = |mut group: Vec<NodeId>| {
-        let names = Vec::from_iter(group.iter().map(|node| actions::menu_name(model, *node)));
+        let names = Vec::from_iter(group.iter().map(|node| name(*node)));
         let label =
             say!("edits.isolate", nodes = titles::listed(&Vec::from_iter(names.iter().map(String::as_str))));
         group.order();

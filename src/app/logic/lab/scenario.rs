@@ -55,10 +55,10 @@ pub(crate) fn show_picture(model: &mut Model) {
 /// Replaces the run with that of `scenario`, as one undo step. Plays it up to its first key event, or to the
 /// end if it has none.
 pub(crate) fn play(model: &mut Model, scenario: &Scenario) {
-    model.update(Msg::Pause);
     model.view.selection = Selection::Nothing;
     model.view.second = None;
     model.change_run(ChangeKind::Restart, |model| {
+        model.update(Msg::Pause);
         model.session.cancel_rerun();
         model.load_run(&scenario.run);
     });

@@ -97,9 +97,9 @@ pub fn is_possible(model: &Model) -> bool {
 /// Undoes the last change and keeps the displayed time. Undoing a restart, or any change to a protocol, restores
 /// the position from before it.
 pub fn undo(model: &mut Model) {
+    let Some(earlier) = is_possible(model).then(|| model.undo.entries.pop()).flatten() else { return };
     let shown = model.shown_now();
     model.update(Msg::Pause);
-    let Some(earlier) = is_possible(model).then(|| model.undo.entries.pop()).flatten() else { return };
     let is_at_start = model.position().turn == 0;
     let instant = match earlier.kind == ChangeKind::Restart && is_at_start {
         _ if model.features().is_previewed => earlier.instant,

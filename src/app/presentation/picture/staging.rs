@@ -3,9 +3,11 @@
 
 use lightcone_course::lesson::Until;
 use lightcone_course::scenes::RunSpec;
+use lightcone_diagram::words::without_margin;
 use lightcone_diagram::{CardView, Folds, Staging, View, Window, stretched};
-use lightcone_engine::base::{NodeId, Seed, TrueTime};
+use lightcone_engine::base::{EventId, NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{Engine, Settings, Tape, Trace, Widget};
+use lightcone_words::say;
 
 use crate::logic::lab::{camera, continued, protocol};
 use crate::logic::lesson;
@@ -91,9 +93,8 @@ pub struct StagingCache {
     /// A fallback time scale that covers only the start of the run, as (end time, scale). Set if the whole
     /// run has too many events for a non-linear scale.
     beginning: Option<(f64, Folds)>,
-    /// The cached positions of flame icons, with the run they were computed for. Each position is a node and
-    /// a time at which that node's flame counter increased.
-    flames: Option<(Revision, Vec<(NodeId, TrueTime)>)>,
+    /// The events of the steps that increased their node's flame counter, with the run they were computed for.
+    flames: Option<(Revision, Vec<EventId>)>,
     /// Each card's rows as last shown, as (label, widget, time of the last change).
     pub(crate) rows: Vec<Vec<(String, Widget, Option<TrueTime>)>>,
     shown: TrueTime,
@@ -131,13 +132,21 @@ impl StagingCache {
         }
         let end =
             view.window.filter(|_| view.drawn_axis() == Axis::TrueTime).map(|it| TrueTime(it.to as u64));
-        // Avoid replaying a long run on every frame while panning.
-        let can_repeat = model.guide().is_shown || model.trace().len() <= MAX_PREVIEWED;
-        let end = end.filter(|end| *end < model.shown_now() && can_repeat && model.instrument().is_none());
-        if let Some(end) = end {
-            staging.cards = self.cards_at(model, end);
+        let mut at = model.shown_now();
+        if let Some(end) = end.filter(|end| *end < at && model.instrument().is_none()) {
+            // A protocol's cards stay with its headline, and a long run takes too long to replay on every frame.
+            let is_previewed = model.features().is_previewed;
+            let mut needs_note = is_previewed;
+            if !is_previewed && (model.guide().is_shown || model.trace().len() <= MAX_PREVIEWED) {
+                let earlier = self.cards_at(model, end);
+                needs_note = !model.is_guided() && earlier != staging.cards;
+                (staging.cards, at) = (earlier, end);
+            }
+            if needs_note {
+                staging.cards_note = say!("cards.at-time", at = without_margin(at));
+            }
         }
-        self.light(&mut staging, end.unwrap_or(model.shown_now()), view);
+        self.light(&mut staging, at, view);
         debugger::light_changes(model, &mut staging.cards);
         let is_asked = model.guide().is_shown && model.guide().asks() && model.guide().phase == Phase::Asked;
         if is_asked {
@@ -224,16 +233,20 @@ impl StagingCache {
         self.scale.as_ref().and_then(|(_, scale)| *scale)
     }
 
-    fn flames(&mut self, model: &Model) -> Vec<(NodeId, TrueTime)> {
+    fn flames(&mut self, model: &Model) -> Vec<EventId> {
         if self.flames.as_ref().is_none_or(|(revision, _)| *revision != model.revision()) {
             let mut engine = model.spec().start();
             let (mut counts, mut found) = (vec![0; engine.trace().nodes()], Vec::new());
             while engine.trace().len() < MAX_PREVIEWED && engine.step().is_ok() {
                 for (card, before) in engine.cards(engine.now()).iter().zip(&mut counts) {
                     let Some(count) = card.rows.iter().find_map(|row| flames(&row.widget)) else { continue };
-                    found.extend(
-                        (std::mem::replace(before, count) < count).then_some((card.node, engine.now())),
-                    );
+                    if std::mem::replace(before, count) < count {
+                        let trace = engine.trace();
+                        let step = trace.events_from(trace.turn_first(engine.turns()).index());
+                        let is_own =
+                            |it: &EventId| trace.node(*it) == card.node && trace.kind(*it).is_noticed();
+                        found.extend(step.filter(is_own));
+                    }
                 }
             }
             self.flames = Some((model.revision(), found));

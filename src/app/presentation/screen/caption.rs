@@ -11,8 +11,8 @@ use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::{say, translate};
 
 use super::{Eyes, chosen_sentence, is_told_of_another_run, sentences_told};
-use crate::logic::lab::rules::{self, panel};
-use crate::logic::lab::{camera, claims, continued, dots, instrument, kind, scenario};
+use crate::logic::lab::moment::Moment;
+use crate::logic::lab::{camera, claims, continued, dots, instrument, kind, rules, scenario};
 use crate::logic::queries::searches::{sentences, story};
 use crate::logic::queries::subject::Subject;
 use crate::logic::queries::{Caption, cast};
@@ -107,7 +107,10 @@ pub fn caption(model: &Model) -> Caption {
 /// Says why the node acted at the dot that the user has tapped, unless two dots are compared or a scenario's caption
 /// already says so.
 fn of_tapped_dot(model: &Model) -> Option<Caption> {
-    let event = panel::tapped(model).filter(|_| model.view.second.is_none() && !model.is_advancing())?;
+    if model.view.selection == Selection::Nothing || model.view.second.is_some() {
+        return None;
+    }
+    let Moment::Selected(event) = Moment::of(model) else { return None };
     let dots = dots::of(model)?;
     if scenario::shown_key(model).is_some_and(|key| dots.index(key.event) == dots.index(event)) {
         return None;

@@ -10,6 +10,8 @@ pub(crate) enum Visibility {
     /// Closed, until the user steps or taps a dot in a wide window.
     #[default]
     Unused,
+    /// Like `Open`, but hidden during a presentation, because the panel has opened by itself.
+    Automatic,
     /// Open, except at the end of the run while no dot is selected.
     Open,
     /// Open, also at the end of this run, because the user asked for it there.
@@ -26,6 +28,8 @@ pub(crate) struct PanelState {
     pub(crate) lists_all: bool,
     /// Whether the window has space for the panel beside the diagram.
     pub(crate) is_wide: bool,
+    /// Whether the run is being presented.
+    pub(crate) is_presented: bool,
     /// The run and the position at which the user made the selection, or `None` if they have stepped since.
     pub(crate) selected_at: Option<(Revision, Position)>,
 }

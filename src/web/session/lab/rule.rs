@@ -43,6 +43,11 @@ pub(crate) fn extend(page: Page, sky: El) -> El {
     dom::follow_media(WIDE, move |is_wide| {
         queue_microtask(move || page.change(|model| panel::set_wide(model, is_wide)));
     });
+    let is_presented = super::present::is_on(page);
+    follow(move || {
+        let is_presented = is_presented.get();
+        queue_microtask(move || page.change(|model| panel::set_presented(model, is_presented)));
+    });
     load_rules_for_headline(page);
     let is_shown = page.part(panel::is_shown);
     remember_closing(page, is_shown);

@@ -49,16 +49,21 @@ pub(crate) fn reported_event(model: &Model) -> Option<EventId> {
     Some(current(model)?.report(failure(&all), &model.spec(), model.engine())?.0)
 }
 
-/// Returns the event that best shows the harmful violation that a verdict on screen reports, unless the user has acted
-/// since the climax. If the violation did its harm later, that is the send of the harmful message.
+/// Returns the event that best shows the violation that a verdict on screen reports, unless the user has acted and played
+/// on since the climax. If the violation did its harm later, that is the send of the harmful message. If it did none, that
+/// is the event in which a defence prevented the harm.
 pub(crate) fn reported_violation(model: &Model) -> Option<EventId> {
     let climax = timeline(model)?.climax?;
     let mut later = model.engine().tape().actions().iter().filter(|it| it.after_turn >= climax.turn);
-    if !is_at_verdict(model) || later.any(|it| !matches!(it.act, Act::Idle(_))) {
+    let has_acted = later.any(|it| !matches!(it.act, Act::Idle(_)));
+    if !is_at_stop(model) && (has_acted || !is_at_end(model)) {
         return None;
     }
     let (open, trace, all) = (current(model)?, model.trace(), properties(model));
-    let reported = all.iter().find(|it| it.is_harmful())?;
+    let reported = failure(&all)?;
+    if reported.is_harmless() {
+        return reported_event(model);
+    }
     let event = violating_event(reported)?;
     let harm = all.iter().filter(|it| open.is_harm_of(reported.id, it.id)).find_map(violating_event);
     // By the time that the message arrives, its sender may have learned of its mistake.

@@ -3,7 +3,8 @@
 use lightcone_engine::base::EventId;
 
 use super::{defence, predict};
-use crate::logic::lab::{dots, protocol, scenario};
+use crate::logic::lab::moment::Moment;
+use crate::logic::lab::{dots, protocol};
 use crate::logic::queries;
 use crate::state::page::rule_panel::Visibility;
 use crate::{Model, Msg, Panel, Selection};
@@ -22,7 +23,8 @@ pub fn is_shown(model: &Model) -> bool {
         _ if model.page.is_open(Panel::Predict) => true,
         Visibility::Unused | Visibility::Dismissed => false,
         Visibility::OpenAtEnd(revision) if revision == model.revision() => true,
-        Visibility::Open | Visibility::OpenAtEnd(_) => {
+        Visibility::Automatic if model.page.rule.is_presented => false,
+        Visibility::Automatic | Visibility::Open | Visibility::OpenAtEnd(_) => {
             !protocol::is_at_end(model) || tapped(model).is_some() || tapped_message(model).is_some()
         }
     }
@@ -78,6 +80,11 @@ pub fn set_wide(model: &mut Model, is_wide: bool) {
     model.page.rule.is_wide = is_wide;
 }
 
+/// Sets whether the run is being presented. The panel then appears only if the user opens it, since it shrinks the picture.
+pub fn set_presented(model: &mut Model, is_presented: bool) {
+    model.page.rule.is_presented = is_presented;
+}
+
 /// Returns whether the panel lists the whole protocol instead of explaining a step.
 pub fn lists_all(model: &Model) -> bool {
     model.page.rule.lists_all
@@ -98,7 +105,7 @@ pub(crate) fn observe(model: &mut Model, msg: &Msg) {
     let is_move = is_step || matches!(msg, Msg::Run | Msg::Seek(_) | Msg::ToEnd | Msg::Until(_));
     let state = &mut model.page.rule;
     state.visibility = match state.visibility {
-        Visibility::Unused if state.is_wide && (is_step || is_tap) => Visibility::Open,
+        Visibility::Unused if state.is_wide && (is_step || is_tap) => Visibility::Automatic,
         Visibility::OpenAtEnd(_) if is_move => Visibility::Open,
         unchanged => unchanged,
     };
@@ -133,14 +140,14 @@ pub fn tapped_message(model: &Model) -> Option<defence::Note> {
     defence::of_message(model, message).filter(|_| is_fresh)
 }
 
-/// Returns an event of the dot to explain: the selected one, or else the one that has just been predicted, the key
-/// event on screen, or the latest. An open question takes the place of any dot.
+/// Returns an event of the step to explain, which is that of the [`Moment`] on screen. An open question takes its place.
 pub fn explained(model: &Model) -> Option<EventId> {
-    if predict::is_asking(model) {
-        return None;
+    match Moment::of(model) {
+        Moment::Question => None,
+        Moment::Selected(event) | Moment::Predicted(event) | Moment::Violation(event) => Some(event),
+        Moment::Key(key) => Some(key.event),
+        Moment::Now => latest(model),
     }
-    let key = || scenario::shown_key(model).map(|key| key.event).filter(|it| queries::is_visible(model, *it));
-    tapped(model).or_else(|| Some(predict::outcome(model)?.event)).or_else(key).or_else(|| latest(model))
 }
 
 /// Returns the latest dot. A handler is preferred to an action, such as a crash, that follows it in the same step.

@@ -1,4 +1,4 @@
-//! Chooses the moment that a protocol's cards show, and the cards and rows that a small picture keeps.
+//! Turns a protocol's cards back to the moment on screen, and chooses the cards and rows that a small picture keeps.
 //!
 //! A sentence is about the row that its scenario or its key event's label names, or else about the one that its node
 //! changed last. That row is kept first, on every card that has it.
@@ -11,9 +11,9 @@ use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{Engine, NodeStatus, Widget};
 use lightcone_words::{say, translate_formatted};
 
-use crate::logic::lab::{protocol, scenario};
+use crate::Model;
+use crate::logic::lab::moment::{Moment, advance, engine_after};
 use crate::presentation::picture::staging::picking;
-use crate::{Model, Selection};
 
 /// A change to one row of a card.
 struct Change {
@@ -49,17 +49,18 @@ impl Cards {
         staging: &mut Staging<'_>,
     ) {
         let mut events = model.trace().len();
-        let key = scenario::shown_key(model);
-        let named = key.and_then(|key| key.row).filter(|_| selected_event(model).is_none());
+        let moment = Moment::of(model);
+        let key = if let Moment::Key(key) = moment { Some(key) } else { None };
+        let named = key.and_then(|key| key.row);
         if let Some((node, _)) = named {
             subjects.retain(|other| *other != node);
             subjects.insert(0, node);
         }
-        if let Some(selected) = selected_event(model) {
+        if let Moment::Selected(selected) = moment {
             (events, staging.cards) = self.at(model, selected);
             staging.cards_note = say!("cards.at-dot").to_owned();
             subjects = vec![model.trace().node(selected)];
-        } else if let Some(violation) = protocol::reported_violation(model) {
+        } else if let Moment::Violation(violation) = moment {
             let (then, cards) = self.at(model, violation);
             if cards.iter().zip(&staging.cards).any(|(then, now)| changed_rows(then, now).next().is_some()) {
                 (events, staging.cards) = (then, cards);
@@ -97,8 +98,7 @@ impl Cards {
     fn at(&mut self, model: &Model, event: EventId) -> (usize, Vec<CardView>) {
         self.earlier.take_if(|(known, ..)| *known != event);
         let (_, events, cards) = self.earlier.get_or_insert_with(|| {
-            let mut engine = model.spec().start();
-            while engine.trace().len() <= event.index() && advance(&mut engine) {}
+            let engine = engine_after(model, event);
             (event, engine.trace().len(), cards_of(model, &engine))
         });
         (*events, cards.clone())
@@ -133,21 +133,8 @@ impl Cards {
     }
 }
 
-/// Returns the selected event, unless the cards must follow playback.
-fn selected_event(model: &Model) -> Option<EventId> {
-    match model.view.selection {
-        Selection::Event(event) if event.index() < model.trace().len() && !model.is_moving() => Some(event),
-        _ => None,
-    }
-}
-
 fn cards_of(model: &Model, engine: &Engine) -> Vec<CardView> {
     picking(model, engine, engine.now()).cards
-}
-
-/// Applies the next action if one is due, and otherwise executes a turn. Returns `false` at the end of the run.
-fn advance(engine: &mut Engine) -> bool {
-    engine.follow_tape().is_ok_and(|is_applied| is_applied || engine.step().is_ok())
 }
 
 /// Iterates over the indices of the rows that differ, except for clocks and timers, which change all the time.

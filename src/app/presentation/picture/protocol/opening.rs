@@ -1,9 +1,10 @@
-//! Zooms in on a scenario's key event, so that its past fills most of the diagram, and animates each change of
-//! the visible range.
+//! Zooms in on a scenario's key event or on the start of a prolonged run, so that the past fills most of the diagram,
+//! and animates each change of the visible range.
 
 use lightcone_diagram::{Folds, Window};
 use lightcone_engine::base::TrueTime;
 
+use crate::Model;
 use crate::state::session::Revision;
 
 /// The minimum fraction of the time axis that precedes a key event. With the lanes' names and the cards beside the
@@ -11,6 +12,16 @@ use crate::state::session::Revision;
 const MIN_PAST: f64 = 0.8;
 /// The real time that a change of the visible range takes, in milliseconds.
 const GLIDE: f64 = 450.0;
+
+/// Returns the time up to which the diagram shows a run that a fault has prolonged until `end`, or `None` for all of it.
+///
+/// The retries before a deadline would squeeze the first steps into a corner. The range therefore starts with the length of
+/// the healthy run, and doubles whenever the displayed time leaves it.
+pub(super) fn stage_end(model: &Model, end: TrueTime) -> Option<TrueTime> {
+    let healthy = model.ghost()?.0.now().0.max(1);
+    let length = healthy.saturating_mul(model.shown_now().0.div_ceil(healthy).next_power_of_two());
+    (length < end.0 / 2).then_some(TrueTime(length))
+}
 
 /// A visible time range and its scale.
 #[derive(Clone, Copy, PartialEq)]

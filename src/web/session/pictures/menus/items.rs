@@ -3,6 +3,7 @@
 //! The engine decides which acts are possible, so the menus contain no rules. Must not depend on how a menu
 //! is displayed.
 
+use lightcone_app::lab::moment::Moment;
 use lightcone_app::lab::protocol::edits::When;
 use lightcone_app::lab::{actions, written};
 use lightcone_app::subject::Subject;
@@ -55,7 +56,7 @@ pub(super) fn heading(menus: Menus, target: Target) -> MenuHeading {
             }
         }
         Target::Event(node, event) => {
-            let title = actions::menu_name(model, node);
+            let title = Moment::Selected(event).menu_names(model)(node);
             // A message's label is in its own menu, and would only make this row longer.
             let what = written::label(model, event).filter(|_| model.trace().message(event).is_none());
             MenuHeading { name: say!("menu.dot", title), title, what: what.unwrap_or_default() }
