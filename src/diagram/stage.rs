@@ -68,9 +68,11 @@ pub struct Staging<'a> {
     pub stretch: Option<Folds>,
     /// How the time axis may change to make space for the timestamps of `dots`.
     pub spacing: crate::layout::Spacing,
-    /// The nodes and times at which to draw a flame icon on a lane. Each marks an increase of a counter that
-    /// the node's state panel shows as flames.
-    pub flames: Vec<(NodeId, TrueTime)>,
+    /// Whether the visible range may end later, to make space for a long row of simultaneous `dots`.
+    pub extends_axis: bool,
+    /// The events at which to draw a flame icon. They belong to steps that increased a counter which the node's
+    /// card shows as flames.
+    pub flames: Vec<EventId>,
     /// The timeout indicators and markers that a lesson step adds.
     pub aids: crate::aids::LaneAids,
     /// The IDs of the elements to hide, such as nodes and rows of their state panels.

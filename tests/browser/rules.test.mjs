@@ -140,7 +140,13 @@ pageTest("on a phone, a tapped dot's menu opens the panel", PHONE, async ({ page
   await eventually.match(() => title(page), /receives Prepare$/);
 });
 
-pageTest("Present shows the whole rule in large text", { ...LAPTOP, hash: `${RAFT}/show`, waitFor: ".present-bar" }, async ({ page }) => {
+pageTest("Present shows the whole rule in large text, but only on request", { ...LAPTOP, hash: `${RAFT}/show`, waitFor: ".present-bar" }, async ({ page }) => {
+  await eventually.match(() => details(page), /key event 1 of 4/);
+  await page.keyboard.press("PageDown");
+  await eventually.match(() => details(page), /key event 2 of 4/);
+  assert.equal(await panel(page).count(), 0);
+  await page.keyboard.press("PageUp");
+  await button(page, "Rule").click();
   await stepToVote(page);
   assert.deepEqual(await outOfSight(page, [".rule-state > div", ".stage-caption", ".present-bar"]), []);
   assert.ok(await page.locator(".rule-body").evaluate((it) => it.scrollHeight <= it.clientHeight));

@@ -22,6 +22,7 @@ mod gallery;
 mod imports;
 mod lanes;
 mod lesson_programs;
+mod moment;
 mod page_controls;
 mod picture;
 mod pin;

@@ -19,6 +19,7 @@ pub mod kind;
 pub mod loaded;
 pub mod matrix;
 pub mod menu;
+pub mod moment;
 pub mod pacing;
 pub mod partition;
 pub mod pin;

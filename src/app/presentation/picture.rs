@@ -126,6 +126,7 @@ impl PictureCache {
         staging.spotlight = spotlight::of(model, view, &model.broken(), &mut self.timers);
         let shot =
             self.preview.as_mut().and_then(|it| it.stage(model, view, self.rows.as_ref(), &mut staging));
+        staging.extends_axis = shot.is_some() && view.stack == Stack::Alone;
         let view = &self.glided(model, view, shot.as_ref(), &mut staging);
         self.name_difference(model, &mut staging);
         let noted = own_vectors::differ(model, view).then(|| own_vectors::above(view));

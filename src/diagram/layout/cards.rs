@@ -94,13 +94,9 @@ impl PictureBuilder<'_> {
     }
 
     pub(super) fn lay_flames(&mut self) {
-        let trace = self.source.trace;
         for index in 0..self.spots.len() {
             let spot = &self.spots[index];
-            let has_flame = spot
-                .events
-                .iter()
-                .any(|&event| self.staging.flames.contains(&(spot.row.node, trace.at(event))));
+            let has_flame = spot.events.iter().any(|event| self.staging.flames.contains(event));
             let is_taken = self.spots[..index].iter().any(|other| {
                 other.clear > FLAME_OFFSET && (other.row.node, other.at.x) == (spot.row.node, spot.at.x)
             });

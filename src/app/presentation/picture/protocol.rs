@@ -346,9 +346,12 @@ impl Preview {
         staging.spotlight = Some(light);
         let window = framing.map(|it| it.window).filter(|it| view.window == Some(*it) && !is_drawing)?;
         let shot = Shot { window, scale: staging.stretch };
-        let next_key =
-            self.outline.keys.iter().find(|key| model.shown_now() <= key.at && view.stack == Stack::Alone);
-        Some(next_key.map_or(shot, |key| shot.zoomed_on(key.at)))
+        let next_key = self.outline.keys.iter().map(|key| key.at).find(|at| model.shown_now() <= *at);
+        let focus = if self.keys.is_empty() { opening::stage_end(model, self.outline.end) } else { next_key };
+        match focus {
+            Some(focus) if view.stack == Stack::Alone => Some(shot.zoomed_on(focus)),
+            _ => Some(shot),
+        }
     }
 
     /// Returns the key events that have happened. A narrow picture has space only for the latest one's label.
