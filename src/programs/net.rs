@@ -147,6 +147,11 @@ impl<N: Node> Hosted<N> {
         Self { node, nodes }
     }
 
+    /// Returns the node that the program runs.
+    pub const fn node(&self) -> &N {
+        &self.node
+    }
+
     fn decode(&self, incoming: &Incoming<'_>) -> Option<N::Message> {
         Codec::Compact.decode(&incoming.read::<Vec<u8>>()?).filter(|message| self.node.is_valid(message))
     }

@@ -1,5 +1,6 @@
 //! The checks that a `property` line can name. Unlike a scene's claims, they say which nodes are affected.
 
+pub(super) mod absence;
 #[path = "catalogue/causal-broadcast/checks.rs"]
 mod broadcast;
 #[path = "catalogue/two-phase-commit/checks.rs"]
@@ -12,6 +13,7 @@ mod failover;
 mod gossip;
 #[path = "catalogue/lease/checks.rs"]
 mod lease;
+mod mishaps;
 #[path = "catalogue/ntp/checks.rs"]
 mod ntp;
 pub(super) mod observations;
@@ -27,7 +29,7 @@ mod requests;
 mod snapshot;
 
 use lightcone_engine::base::{EventId, NodeId};
-use lightcone_engine::sim::{EventKind, NodeStatus, Note};
+use lightcone_engine::sim::{EventKind, NodeStatus, Note, Role};
 use lightcone_words::{say, translate};
 
 use self::observations::Observation::{self, Naming, Plain};
@@ -40,6 +42,11 @@ pub(super) type Check = fn(&Evidence<'_>) -> PropertyState;
 
 /// Finds the event at which a protocol has done its job.
 pub(super) type FindMilestone = fn(&Evidence<'_>) -> Option<EventId>;
+
+pub(super) type FindLandmarks = fn(&Evidence<'_>) -> Vec<super::Landmark>;
+
+/// The checks that also find landmarks.
+pub(super) const LANDMARKS: &[(&str, FindLandmarks)] = &[("paxos-agreement", paxos::landmarks)];
 
 /// The ID of a liveness check, a clause in English that describes the event which satisfies it, and a function that
 /// finds that event.
@@ -138,6 +145,18 @@ fn first_overlap<'a>(run: &Evidence<'a>, label: &str) -> Option<(Note<'a>, Note<
 fn running<'a>(run: &Evidence<'a>) -> impl Iterator<Item = NodeId> + use<'a> {
     let engine = run.engine;
     NodeId::first(engine.setup().nodes.len()).filter(move |node| engine.status(*node) == NodeStatus::Up)
+}
+
+/// Returns the scene's nodes that are not clients.
+fn servers(run: &Evidence<'_>) -> Vec<NodeId> {
+    let nodes = &run.engine.setup().nodes;
+    NodeId::first(nodes.len()).filter(|node| nodes[node.index()].role != Role::Client).collect()
+}
+
+/// Returns the first node for which a check is `Pending`.
+fn first_waiting(state: &PropertyState) -> Option<NodeId> {
+    let PropertyState::Pending(_, nodes) = state else { return None };
+    nodes.first().copied()
 }
 
 /// Returns the running nodes that can exchange messages with `node`, including `node` itself if it is running.

@@ -13,15 +13,15 @@ use super::checks::observations::Values;
 use super::conditions::{self, Condition};
 use super::{Property, Protocol, checks};
 use crate::lesson::{Measure, Pick, Reader};
-use crate::scenes::{Evidence, RunSpec};
+use crate::scenes::{Evidence, RunSpec, Verdict};
 
 /// A `news`, `headline` or `saved` line of the protocol file.
 #[derive(Debug)]
 pub(super) struct News {
     /// The ID of the property whose failure the text explains, or `None` if it is for a run without failures.
     property: Option<&'static str>,
-    /// The event that the text reports.
-    event: Pick,
+    /// The event that the text reports, or `None` for the one that violates the property.
+    event: Option<Pick>,
     conditions: Vec<Condition>,
     /// The English text, with placeholders.
     text: &'static str,
@@ -32,6 +32,17 @@ pub(super) struct News {
 pub(super) struct Placeholder {
     name: &'static str,
     measure: Measure,
+}
+
+/// An event that matters to the protocol as a whole, although its node cannot know that. Its texts are translated.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Landmark {
+    /// The event in the run's trace.
+    pub event: EventId,
+    /// A few words for the diagram, such as "Rome is chosen".
+    pub label: String,
+    /// A sentence to follow the description of the event, which says what it has brought about.
+    pub caption: String,
 }
 
 impl News {
@@ -45,7 +56,10 @@ impl News {
             return Err("write `EVENT; CONDITION | text` after the key".to_owned());
         };
         let mut parts = when.split(';').map(str::trim);
-        let event = reader.pick(parts.next().unwrap_or_default())?;
+        let event = match parts.next().unwrap_or_default() {
+            "violation" if property.is_some() => None,
+            event => Some(reader.pick(event)?),
+        };
         let conditions = parts.map(|it| Condition::read(reader, run, it)).collect::<Result<_, _>>()?;
         Ok(Self { property, event, conditions, text })
     }
@@ -84,6 +98,12 @@ impl Protocol {
         self.latest_news(lines, &Evidence::new(engine, run, true), property)
     }
 
+    /// Returns the run's landmarks so far. Only Paxos has any: the acceptances that first make a value chosen.
+    pub fn landmarks(&self, run: &RunSpec, engine: &Engine) -> Vec<Landmark> {
+        let find = self.properties.iter().find_map(|it| it.landmarks);
+        find.map(|find| find(&Evidence::new(engine, run, false))).unwrap_or_default()
+    }
+
     /// Returns the server that leads the highest term, if the protocol elects leaders and one is up.
     pub fn leader(&self, engine: &Engine) -> Option<NodeId> {
         let is_current = |server: &Server| !checks::is_deposed(engine.trace(), server.term());
@@ -100,7 +120,12 @@ impl Protocol {
     ) -> Option<(EventId, String)> {
         let mut found = Vec::new();
         for news in lines.iter().filter(|news| news.property == property.map(|it| it.id)) {
-            if let Some(event) = news.event.find(run.trace())
+            let event = match (&news.event, property.map(|it| it.verdict)) {
+                (Some(pick), _) => pick.find(run.trace()),
+                (None, Some(Verdict::Broken(event))) => event,
+                (None, _) => None,
+            };
+            if let Some(event) = event
                 && let Some(observed) = conditions::test(&news.conditions, run)
                 && let Some(text) = self.filled(news.text, run, event, property, observed)
             {
@@ -130,6 +155,7 @@ impl Protocol {
                 "leader" => name(*leaders(run.engine).first()?),
                 "deposed" => name(*leaders(run.engine).get(1)?),
                 "names" => checks::names(run, &property.filter(|it| !it.nodes.is_empty())?.nodes),
+                "stopped" => checks::absence::stopped(run, &property?.nodes)?,
                 "detail" => property?.detail.clone(),
                 _ => self.placeholders.iter().find(|it| it.name == key)?.measure.read(run)?.to_string(),
             };

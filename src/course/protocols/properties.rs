@@ -5,7 +5,7 @@ use lightcone_engine::sim::Engine;
 use lightcone_words::{fill, say, translate};
 
 use super::Protocol;
-use super::checks::{self, Check, PropertyState};
+use super::checks::{self, Check, FindLandmarks, PropertyState};
 use super::conditions::{self, Condition};
 use super::ending::Ending;
 use super::news::News;
@@ -68,6 +68,7 @@ pub(super) struct PropertySpec {
     pub(super) harmless_if: Vec<(&'static str, Vec<Condition>)>,
     /// The sentences that say what the defence did.
     pub(super) saved: Vec<News>,
+    pub(super) landmarks: Option<FindLandmarks>,
 }
 
 #[derive(Debug)]
@@ -94,6 +95,7 @@ impl PropertySpec {
             note_conditions: Vec::new(),
             harmless_if: Vec::new(),
             saved: Vec::new(),
+            landmarks: None,
         }
     }
 
@@ -111,7 +113,8 @@ impl PropertySpec {
                 checks::listed(checks::PROPERTIES),
             )
         })?;
-        Ok(Self::with_source([fields[0], fields[1], fields[2]], source))
+        let landmarks = checks::find(&[checks::LANDMARKS], fields[0]);
+        Ok(Self { landmarks, ..Self::with_source([fields[0], fields[1], fields[2]], source) })
     }
 
     pub(super) fn outcome(&self, run: &Evidence<'_>) -> PropertyState {

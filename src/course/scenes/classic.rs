@@ -68,15 +68,20 @@ fn crdt(dials: Dials<'_>) -> Stage {
     mesh(dials, NAMES, Duration::millis(300), replica)
 }
 
-fn paxos(dials: Dials<'_>) -> Stage {
-    const NAMES: &[&str] = &["Ann", "Vega", "Lyra", "Orion", "Bo"];
-    let members = Arc::new(Members {
+/// Returns the proposers and acceptors of the Paxos scene.
+pub(crate) fn paxos_members() -> Arc<Members> {
+    Arc::new(Members {
         proposers: vec![
             Proposer { node: NodeId(0), wish: City::Rome, first_ballot: Duration::millis(100) },
             Proposer { node: NodeId(4), wish: City::Oslo, first_ballot: Duration::millis(600) },
         ],
         acceptors: vec![NodeId(1), NodeId(2), NodeId(3)],
-    });
+    })
+}
+
+fn paxos(dials: Dials<'_>) -> Stage {
+    const NAMES: &[&str] = &["Ann", "Vega", "Lyra", "Orion", "Bo"];
+    let members = paxos_members();
     mesh(dials, NAMES, Duration::millis(100), move |_| Paxos::new(Arc::clone(&members)))
 }
 

@@ -226,7 +226,7 @@ fn headline_reports_only_what_the_protocols_nodes_did() {
     assert!(caption(&replayed).starts_with("Every participant voted yes"));
 
     let mut model = raft_without_its_reply();
-    assert!(caption(&model).contains("A retried write"));
+    assert!(caption(&model).contains("repeats it as “dup”"));
     let write = actions::commands(&model).remove(0).msg.expect("a command");
     model.dispatch(write);
     assert!(caption(&model).ends_with("x=2 is committed. All properties hold."), "{}", caption(&model));
@@ -242,7 +242,8 @@ fn headline_does_not_repeat_the_sentence() {
     assert!(sentence(&model).contains("some updates have not reached"), "{}", sentence(&model));
     assert_eq!(
         lightcone_app::screen::caption(&model).text,
-        "Convergence is blocked, but every running replica still accepts updates."
+        "Convergence is blocked, because Ann's messages to or from Bo and Cy could not be decoded, but every \
+         running replica still accepts updates."
     );
 }
 

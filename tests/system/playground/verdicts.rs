@@ -1,5 +1,6 @@
 //! Tests that every property of the Lab's protocols can fail, and that a stalled protocol gets no credit.
 
+mod causes;
 mod headlines;
 mod random_runs;
 

@@ -23,7 +23,13 @@ pub fn of(model: &Model) -> Option<&'static Rules> {
 
 /// Explains an event of the open protocol's whole run, which may lie beyond the current position.
 pub fn explain(model: &Model, event: EventId) -> Option<Explanation> {
-    (super::loaded::EXPLAINER.get().ok()?.explain)(model, event)
+    let mut step = (super::loaded::EXPLAINER.get().ok()?.explain)(model, event)?;
+    if let Some(landmark) =
+        protocol::landmarks(model).iter().find(|it| step.events.contains(&it.event.index()))
+    {
+        step.sentence = format!("{} {}", step.sentence, landmark.caption);
+    }
+    Some(step)
 }
 
 /// Returns the record of the open protocol's whole run, which is made once for each change of the run.

@@ -1,7 +1,7 @@
 //! The observations that an `observed NAME` condition can name: what a run shows, beyond counts and times.
 
 use lightcone_engine::base::EventId;
-use lightcone_engine::sim::EventKind;
+use lightcone_engine::sim::{EventKind, safeguard_fates};
 
 use crate::scenes::Evidence;
 use crate::scenes::received::is_garbled;
@@ -20,8 +20,11 @@ pub(in crate::protocols) enum Observation {
 use Observation::{Naming, Plain};
 
 /// The observations that belong to no single protocol.
-pub(super) const GENERAL: &[(&str, Observation)] =
-    &[("nothing-altered", Plain(is_nothing_altered)), ("all-decoded", Plain(is_all_decoded))];
+pub(super) const GENERAL: &[(&str, Observation)] = &[
+    ("nothing-altered", Plain(is_nothing_altered)),
+    ("all-decoded", Plain(is_all_decoded)),
+    ("no-transport", Plain(has_no_transport)),
+];
 
 impl Observation {
     /// Returns the values that the observation names, or `None` if `run` does not show it.
@@ -51,4 +54,9 @@ fn is_nothing_altered(run: &Evidence<'_>) -> bool {
 /// Returns whether the nodes have decoded every message that reached them.
 fn is_all_decoded(run: &Evidence<'_>) -> bool {
     run.trace().message_ids().all(|message| !is_garbled(run.trace(), message))
+}
+
+/// Returns whether the nodes send plain messages, which no transport such as TCP acknowledges.
+fn has_no_transport(run: &Evidence<'_>) -> bool {
+    run.trace().fates().all(|it| it.effect != safeguard_fates::ACKNOWLEDGEMENT)
 }

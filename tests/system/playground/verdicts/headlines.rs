@@ -28,7 +28,7 @@ fn play_out(model: &mut Model) {
 }
 
 /// Opens an address, or the one with this name in [`ADDRESSES`], and goes to the end of its run.
-fn visit(name: &str) -> Model {
+pub(super) fn visit(name: &str) -> Model {
     let named = ADDRESSES.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
     let mut model = Model::new(scenes::OPENING);
     address::open(&mut model, &Route::protocol_in(named.unwrap_or(name)).unwrap()).unwrap();
@@ -105,10 +105,10 @@ fn shared_runs_get_the_verdicts_and_headlines_of_what_happened() {
         ("clock-set-with-jitter", &[], "The client estimates an offset"),
         ("other-clock-set", &[], "The client estimates an offset"),
         ("two-chosen-one-learned", &["Agreement"], "Rome was chosen in ballot 1, and Oslo in ballot 2"),
-        ("former-proposer-forgets", &["Termination"], "Rome was chosen in ballot 1, but Bo is still waiting"),
+        ("former-proposer-forgets", &["Termination"], "Rome was chosen in ballot 1, but Bo cannot reach"),
         ("altered-epoch", &["Single primary"], "Server B took over while Server A was still the primary"),
         ("leader-crashed", &[], "Lyra won an election"),
-        ("deposed-leader-alone", &["Progress"], "the deposed Vega still believes that it leads term 1"),
+        ("deposed-leader-alone", &["Progress"], "the deposed Vega still believes that it leads, but"),
         ("small-quorums", &["Linearizability"], "R + W ≤ 3 need not overlap"),
         ("foreign-encoding", &["Conservation", "Termination"], "Perth could not decode Kourou's “marker”"),
         ("receiver-crashed", &[], "Vega did not deliver “point”."),

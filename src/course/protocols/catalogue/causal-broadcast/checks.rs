@@ -7,7 +7,7 @@ use lightcone_programs::broadcast::{POINT, POINTS, READS, TARGET};
 use lightcone_words::{say, translated};
 
 use super::observations::Values;
-use super::{PropertyState, events, names, running, waiting};
+use super::{PropertyState, absence, events, first_waiting, names, running, waiting};
 use crate::scenes::received::sent_message;
 use crate::scenes::{Evidence, read_before_its_cause};
 
@@ -100,6 +100,14 @@ pub(super) fn has_point_overtaken_target(run: &Evidence<'_>) -> bool {
     arrival(point).zip(target.and_then(arrival)).is_some_and(|(point, target)| point < target)
 }
 
+/// Names the reason for which a node that is behind hears from none of those that have delivered what it lacks.
+fn absent_members(run: &Evidence<'_>) -> Option<Values> {
+    let node = first_waiting(&delivered(run))?;
+    let delivered = |node| run.state::<Member>(node).into_iter().flat_map(Member::delivered);
+    let is_ahead = |other: &NodeId| delivered(*other).any(|id| delivered(node).all(|own| own != id));
+    absence::shortfall(run, node, &Vec::from_iter(running(run).filter(is_ahead)), 1)
+}
+
 pub(super) const TABLE: super::Table = super::Table {
     properties: &[
         ("broadcast-causal-order", causal_order),
@@ -108,6 +116,7 @@ pub(super) const TABLE: super::Table = super::Table {
     ],
     milestones: &[("broadcast-delivered", say!("milestone.broadcast"), last_delivery)],
     observations: &[
+        ("absent-members", super::Naming(absent_members)),
         ("missed-broadcast", super::Naming(missed)),
         ("all-delivered", super::Plain(is_all_delivered)),
         ("point-overtook-target", super::Plain(has_point_overtaken_target)),

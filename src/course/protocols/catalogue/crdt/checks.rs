@@ -5,7 +5,7 @@ use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_words::{say, translated};
 
 use super::observations::Values;
-use super::{PropertyState, events, names, running};
+use super::{PropertyState, absence, events, first_waiting, names, running, servers};
 use crate::scenes::Evidence;
 
 const ADDS: &str = "adds a gift";
@@ -74,8 +74,41 @@ pub(super) fn last_merge(run: &Evidence<'_>) -> Option<EventId> {
     events(run, EventKind::Local, TOTAL).next_back()
 }
 
+/// Names the reason for which a replica that is behind does not hear from those with an update that it lacks.
+fn absent_updates(run: &Evidence<'_>) -> Option<Values> {
+    let replica = first_waiting(&convergence(run))?;
+    let all = servers(run);
+    let mut ahead = all.clone();
+    ahead.retain(|other| {
+        let is_newer = |author: &NodeId| merged(run, *other, *author) > merged(run, replica, *author);
+        all.iter().any(is_newer) || added(run, *other) > merged(run, replica, *other)
+    });
+    absence::shortfall(run, replica, &ahead, 1)
+}
+
+/// Names the `total` of the running replicas, and describes those that are `absent` with a lower one.
+fn lagging_replicas(run: &Evidence<'_>) -> Option<Values> {
+    let trace = run.trace();
+    // A crashed replica has no memory to read.
+    let total = |node| {
+        trace.events().filter(|it| trace.node(*it) == node).fold(0, |total, it| match trace.label_word(it) {
+            TOTAL => trace.label_number(it).unwrap_or(total),
+            ADDS if is_saved(trace, it) => total + 1,
+            _ => total,
+        })
+    };
+    let agreed = total(running(run).next()?);
+    let mut lagging = servers(run);
+    lagging.retain(|node| total(*node) < agreed);
+    Some(vec![("total", agreed.to_string()), ("absent", absence::stopped(run, &lagging)?)])
+}
+
 pub(super) const TABLE: super::Table = super::Table {
     properties: &[("crdt-validity", validity), ("crdt-convergence", convergence)],
     milestones: &[("crdt-convergence", say!("milestone.crdt"), last_merge)],
-    observations: &[("stranded-update", super::Naming(stranded_update))],
+    observations: &[
+        ("absent-updates", super::Naming(absent_updates)),
+        ("lagging-replicas", super::Naming(lagging_replicas)),
+        ("stranded-update", super::Naming(stranded_update)),
+    ],
 };

@@ -8,7 +8,7 @@ use lightcone_programs::standby::epochs::{REJECTED, STORED};
 use lightcone_words::{say, translated};
 
 use super::observations::Values;
-use super::{PropertyState, events, first_overlap, name_at};
+use super::{PropertyState, absence, events, first_overlap, first_waiting, mishaps, name_at, running};
 use crate::scenes::Evidence;
 use crate::scenes::received::input_of;
 
@@ -84,10 +84,36 @@ pub(super) fn takeover_on_resuming(run: &Evidence<'_>) -> Option<Values> {
     Some(vec![("standby", name_at(run, timeout)), ("primary", trace.shown_name(earlier.node).to_owned())])
 }
 
+/// Names the `cause` of the silence that made the standby a second primary.
+fn false_alarm(run: &Evidence<'_>) -> Option<Values> {
+    let (earlier, later) = first_overlap(run, IN_CHARGE)?;
+    let is_heartbeat =
+        |sent| run.trace().label_word(sent) == "beat" && run.trace().node(sent) == earlier.node;
+    Some(vec![("cause", mishaps::silence(run, later.began?, [later.node, earlier.node], &is_heartbeat)?)])
+}
+
+/// Describes the servers, if they are all `absent`.
+fn stopped_servers(run: &Evidence<'_>) -> Option<Values> {
+    if running(run).any(|node| node != FILE) {
+        return None;
+    }
+    let servers = Vec::from_iter(NodeId::first(run.engine.setup().nodes.len()).filter(|node| *node != FILE));
+    Some(vec![("absent", absence::stopped(run, &servers)?)])
+}
+
+/// Names the reason for which a running primary does not reach the file, unless the file is down.
+fn absent_file(run: &Evidence<'_>) -> Option<Values> {
+    let primary = first_waiting(&available(run)).filter(|it| run.engine.status(*it) == NodeStatus::Up)?;
+    absence::shortfall(run, primary, &[FILE], 1)
+}
+
 pub(super) const TABLE: super::Table = super::Table {
     properties: &[("failover-one-primary", one_primary), ("failover-available", available)],
     milestones: &[],
     observations: &[
+        ("false-alarm", super::Naming(false_alarm)),
+        ("stopped-servers", super::Naming(stopped_servers)),
+        ("absent-file", super::Naming(absent_file)),
         ("stale-write-rejected", super::Plain(is_stale_write_rejected)),
         ("takeover-on-resuming", super::Naming(takeover_on_resuming)),
     ],

@@ -5,7 +5,8 @@ use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_words::{say, translated};
 
 use super::crdt::is_saved;
-use super::{PropertyState, events, names, running};
+use super::observations::Values;
+use super::{PropertyState, absence, events, first_waiting, names, reachable, running, servers};
 use crate::scenes::Evidence;
 
 const PUBLISHES: &str = "publishes ";
@@ -57,8 +58,50 @@ pub(super) fn last_delivery(run: &Evidence<'_>) -> Option<EventId> {
     events(run, EventKind::Local, LEARNS).next_back()
 }
 
+/// Splits the nodes into those that have, and those that lack, the latest news, whether they are running or not.
+fn informed(run: &Evidence<'_>) -> Option<(Vec<NodeId>, Vec<NodeId>)> {
+    let trace = run.trace();
+    let (publication, version) = publications(trace).next_back()?;
+    let has_learned = |node| {
+        events(run, EventKind::Local, LEARNS)
+            .any(|it| trace.node(it) == node && trace.label_number(it) >= Some(version))
+    };
+    Some(servers(run).into_iter().partition(|node| *node == trace.node(publication) || has_learned(*node)))
+}
+
+/// Describes the nodes that have the latest news, if they are all `absent`.
+fn stranded_news(run: &Evidence<'_>) -> Option<Values> {
+    let (holders, _) = informed(run)?;
+    if running(run).any(|node| holders.contains(&node)) {
+        return None;
+    }
+    Some(vec![("absent", absence::stopped(run, &holders)?)])
+}
+
+/// Names the reason for which a node that is behind hears from none of the running nodes with the news that have
+/// tried to tell it.
+fn absent_informants(run: &Evidence<'_>) -> Option<Values> {
+    let (trace, node) = (run.trace(), first_waiting(&delivery(run))?);
+    let (holders, _) = informed(run)?;
+    let has_tried =
+        |from| trace.message_ids().any(|it| (trace.sender(it), trace.receiver(it)) == (from, node));
+    let reached = reachable(run, node);
+    let informants =
+        running(run).filter(|it| holders.contains(it) && (has_tried(*it) || !reached.contains(it)));
+    absence::shortfall(run, node, &Vec::from_iter(informants), 1)
+}
+
+/// Describes the nodes that are `absent`, and lack the latest news.
+fn lagging_nodes(run: &Evidence<'_>) -> Option<Values> {
+    Some(vec![("absent", absence::stopped(run, &informed(run)?.1)?)])
+}
+
 pub(super) const TABLE: super::Table = super::Table {
     properties: &[("gossip-integrity", integrity), ("gossip-delivery", delivery)],
     milestones: &[("gossip-delivery", say!("milestone.gossip"), last_delivery)],
-    observations: &[],
+    observations: &[
+        ("stranded-news", super::Naming(stranded_news)),
+        ("absent-informants", super::Naming(absent_informants)),
+        ("lagging-nodes", super::Naming(lagging_nodes)),
+    ],
 };

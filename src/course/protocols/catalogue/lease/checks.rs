@@ -6,7 +6,8 @@ use lightcone_programs::lease::counter::{Client, WROTE};
 use lightcone_programs::lease::{HOLDS, LENT_TO, RECORD};
 use lightcone_words::{say, translated};
 
-use super::{PropertyState, events, first_overlap, reachable, running, waiting};
+use super::observations::Values;
+use super::{PropertyState, absence, events, first_overlap, mishaps, reachable, running, waiting};
 use crate::scenes::Evidence;
 use crate::scenes::received::input_of;
 
@@ -96,10 +97,46 @@ pub(super) fn is_lease_after_expiry(run: &Evidence<'_>) -> bool {
     events(run, EventKind::Timer, "lease over").any(is_before)
 }
 
+/// Names the `cause`, if the first of two clients that believed that they held the lease was paused meanwhile.
+fn stopped_holder(run: &Evidence<'_>) -> Option<Values> {
+    let (earlier, later) = first_overlap(run, HOLDS)?;
+    Some(vec![("cause", mishaps::stoppage(run.trace(), earlier.node, later.from, later.from)?)])
+}
+
+/// Names the last `writer` whose value was stored after its lease had ended, and the `cause` of the delay.
+fn late_write(run: &Evidence<'_>) -> Option<Values> {
+    let trace = run.trace();
+    events(run, EventKind::Write, RECORD).rev().find_map(|record| {
+        let sent = trace.cause_elsewhere(input_of(trace, record)?)?;
+        let writer = trace.node(sent);
+        let is_own = |it: &Note<'_>| it.words == LENT_TO && it.number == Some(writer.0.into());
+        let lease = trace.notes().rfind(|it| is_own(it) && it.from <= trace.at(sent))?;
+        let end = lease.to.filter(|end| *end <= trace.at(record))?;
+        let is_relevant = |sent| trace.at(sent) >= lease.from;
+        let cause = match events(run, EventKind::Timer, "lease over").find(|it| trace.at(*it) == end) {
+            Some(expiry) => mishaps::silence(run, expiry, [trace.node(record), writer], &is_relevant)?,
+            // The writer released its lease, because a retransmission had been stored.
+            None => mishaps::about(trace, trace.message(sent)?, translated!("mishap.late")),
+        };
+        Some(vec![("writer", trace.shown_name(writer).to_owned()), ("cause", cause)])
+    })
+}
+
+/// Names the reason for which a waiting client does not hear from the lock service or the storage.
+fn absent_service(run: &Evidence<'_>) -> Option<Values> {
+    let PropertyState::Pending(_, clients) = progress(run) else { return None };
+    let services =
+        Vec::from_iter(NodeId::first(run.engine.setup().nodes.len()).filter(|it| is_service(run, *it)));
+    clients.into_iter().find_map(|client| absence::shortfall(run, client, &services, services.len()))
+}
+
 pub(super) const TABLE: super::Table = super::Table {
     properties: &[("lease-one-holder", one_holder), ("lease-progress", progress)],
     milestones: &[("lease-progress", say!("milestone.lease"), second_increment)],
     observations: &[
+        ("stopped-holder", super::Naming(stopped_holder)),
+        ("late-write", super::Naming(late_write)),
+        ("absent-service", super::Naming(absent_service)),
         ("increment-stored", super::Plain(is_increment_stored)),
         ("increment-under-lease", super::Plain(is_increment_under_lease)),
         ("lease-after-expiry", super::Plain(is_lease_after_expiry)),

@@ -4,7 +4,8 @@ use lightcone_engine::base::{Duration, EventId, NodeId, WallReading};
 use lightcone_engine::sim::{EventKind, NodeStatus, Trace};
 use lightcone_words::{say, translated};
 
-use super::{PropertyState, events, waiting};
+use super::observations::Values;
+use super::{PropertyState, absence, events, waiting};
 use crate::scenes::Evidence;
 use crate::scenes::received::input_of;
 
@@ -56,6 +57,11 @@ impl Sample {
         error(self.event).min(error(self.reply(trace).unwrap_or(self.event)))
     }
 
+    /// Returns whether a clock was set between the request and the reply.
+    fn spans_clock_step(&self, trace: &Trace) -> bool {
+        self.request(trace).is_some_and(|request| is_clock_set(trace, request, Some(self.event)))
+    }
+
     fn is_beyond_bound(&self, trace: &Trace) -> bool {
         self.error(trace).saturating_sub(ROUNDING) > self.bound
     }
@@ -89,18 +95,13 @@ pub(super) fn error_bound(run: &Evidence<'_>) -> PropertyState {
 /// Returns whether a clock was set between the request and the reply of the first sample beyond its bound.
 pub(super) fn is_clock_set_in_exchange(run: &Evidence<'_>) -> bool {
     let trace = run.trace();
-    samples(trace).find(|it| it.is_beyond_bound(trace)).is_some_and(|sample| {
-        sample.request(trace).is_some_and(|request| is_clock_set(trace, request, Some(sample.event)))
-    })
+    samples(trace).find(|it| it.is_beyond_bound(trace)).is_some_and(|it| it.spans_clock_step(trace))
 }
 
-/// Returns whether the client's estimate comes from an accurate sample, after which a clock was set.
+/// Returns whether the client's estimate comes from a sample after which a clock was set.
 pub(super) fn is_clock_set_since_estimate(run: &Evidence<'_>) -> bool {
     let trace = run.trace();
-    let estimate = run.memory(CLIENT).and_then(|state| state["offset"].as_i64());
-    samples(trace)
-        .rfind(|it| Some(it.offset) == estimate)
-        .is_some_and(|it| it.error(trace) <= TOLERANCE && is_clock_set(trace, it.event, None))
+    estimate(run).is_some_and(|it| is_clock_set(trace, it.event, None))
 }
 
 /// Checks that the client's current estimate is within [`TOLERANCE`].
@@ -136,6 +137,33 @@ pub(super) fn first_accurate_sample(run: &Evidence<'_>) -> Option<EventId> {
     samples(trace).find(|it| it.error(trace) <= TOLERANCE).map(|it| it.event)
 }
 
+/// Returns the sample from which the client has its estimate.
+fn estimate(run: &Evidence<'_>) -> Option<Sample> {
+    let state = run.memory(CLIENT)?;
+    let (offset, delay) = (state["offset"].as_i64()?, state["delay"].as_u64()?);
+    samples(run.trace()).rfind(|it| (it.offset, it.bound) == (offset, delay / 2))
+}
+
+fn is_clock_set_in_estimate(run: &Evidence<'_>) -> bool {
+    estimate(run).is_some_and(|it| it.spans_clock_step(run.trace()))
+}
+
+/// Names the milliseconds that the estimate's `request` and `reply` took, if their difference exceeds the tolerance.
+fn unequal_delays(run: &Evidence<'_>) -> Option<Values> {
+    let (trace, sample) = (run.trace(), estimate(run)?);
+    let delay = |sent: EventId| {
+        Some(trace.at(trace.first_arrival(trace.message(sent)?)?).since(trace.at(sent)).0 / 1_000_000)
+    };
+    let (request, reply) = (delay(sample.request(trace)?)?, delay(sample.reply(trace)?)?);
+    // The offset is wrong by half the difference.
+    let is_cause = request.abs_diff(reply) / 2 + ROUNDING > TOLERANCE;
+    is_cause.then(|| vec![("request", request.to_string()), ("reply", reply.to_string())])
+}
+
+fn absent_server(run: &Evidence<'_>) -> Option<Values> {
+    absence::shortfall(run, CLIENT, &[SERVER], 1)
+}
+
 pub(super) const TABLE: super::Table = super::Table {
     properties: &[
         ("ntp-error-bound", error_bound),
@@ -144,6 +172,9 @@ pub(super) const TABLE: super::Table = super::Table {
     ],
     milestones: &[("ntp-accuracy", say!("milestone.ntp"), first_accurate_sample)],
     observations: &[
+        ("clock-set-in-estimate", super::Plain(is_clock_set_in_estimate)),
+        ("unequal-delays", super::Naming(unequal_delays)),
+        ("absent-server", super::Naming(absent_server)),
         ("clock-set-in-exchange", super::Plain(is_clock_set_in_exchange)),
         ("clock-set-since-estimate", super::Plain(is_clock_set_since_estimate)),
     ],

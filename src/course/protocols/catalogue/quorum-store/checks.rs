@@ -1,14 +1,16 @@
 //! The availability of a store whose clients record their reads and writes.
 
 use lightcone_engine::base::{EventId, NodeId};
-use lightcone_engine::sim::{EventKind, NodeStatus, Note, NoteKind, Role};
-use lightcone_programs::customer::GAVE_UP;
+use lightcone_engine::sim::{EventKind, NodeStatus, Note, NoteKind};
+use lightcone_programs::customer::{GAVE_UP, WRITE};
 use lightcone_programs::store::QuorumClient;
 use lightcone_words::{say, translated};
 
 use super::observations::Values;
-use super::{PropertyState, events, names, reachable, running, waiting};
+use super::{PropertyState, absence, events, names, reachable, running, servers, waiting};
 use crate::scenes::Evidence;
+
+const QUERY: &str = "ask";
 
 /// Describes a lone write that waits for the read quorum, which a small write quorum does not avoid.
 fn blocked_write(run: &Evidence<'_>, waiting: &[NodeId]) -> Option<String> {
@@ -62,25 +64,29 @@ pub(super) fn answered(run: &Evidence<'_>) -> PropertyState {
 /// Checks that past replies still say something about availability. They do not once a client can reach neither
 /// its read quorum nor its write quorum, or no client can reach both.
 fn quorums_in_reach(run: &Evidence<'_>) -> PropertyState {
-    let is_replica = |node: &&NodeId| run.engine.setup().nodes[node.index()].role != Role::Client;
+    let replicas = servers(run);
     let mut short = None;
     let mut is_served = false;
     for node in running(run) {
         let Some(client) = run.engine.program::<QuorumClient>(node) else { continue };
-        let replicas = reachable(run, node).iter().filter(is_replica).count();
+        let reached = reachable(run, node).iter().filter(|it| replicas.contains(it)).count();
         let [read, write] = client.quorums();
-        if replicas < read.min(write) {
-            return PropertyState::Unknown(say!("property.no-quorum", names = names(run, &[node])));
-        } else if replicas < read.max(write) {
-            short = Some([read, write]);
-        } else {
+        if reached >= read.max(write) {
             is_served = true;
+            continue;
         }
+        let absent = absence::cut_off(run, node, &replicas).unwrap_or_default();
+        if reached < read.min(write) {
+            return PropertyState::Unknown(say!("property.no-quorum", names = names(run, &[node]), absent));
+        }
+        short = Some(match read > write {
+            true => say!("property.no-read-quorum", n = read, absent),
+            false => say!("property.no-write-quorum", n = write, absent),
+        });
     }
-    match short.filter(|_| !is_served) {
-        None => PropertyState::Holds,
-        Some([n, write]) if n > write => PropertyState::Unknown(say!("property.no-read-quorum", n)),
-        Some([_, n]) => PropertyState::Unknown(say!("property.no-write-quorum", n)),
+    match short {
+        Some(detail) if !is_served => PropertyState::Unknown(detail),
+        _ => PropertyState::Holds,
     }
 }
 
@@ -88,15 +94,15 @@ pub(super) fn last_reply(run: &Evidence<'_>) -> Option<EventId> {
     run.trace().notes().filter(|note| note.kind.is_operation()).filter_map(|note| note.ended).max()
 }
 
-/// Returns whether a read quorum can be disjoint from a write quorum.
-pub(super) fn has_small_quorums(run: &Evidence<'_>) -> bool {
-    let setup = run.engine.setup();
-    let replicas = setup.nodes.iter().filter(|node| node.role != Role::Client).count();
-    NodeId::first(setup.nodes.len()).any(|node| {
+/// Names the number of `replicas`, if a read quorum can be disjoint from a write quorum.
+pub(super) fn small_quorums(run: &Evidence<'_>) -> Option<Values> {
+    let (setup, replicas) = (run.engine.setup(), servers(run).len());
+    let are_small = NodeId::first(setup.nodes.len()).any(|node| {
         let program = (setup.spawn)(node);
         let client = program.as_any().downcast_ref::<QuorumClient>();
         client.is_some_and(|client| client.quorums().iter().sum::<usize>() <= replicas)
-    })
+    });
+    are_small.then(|| vec![("replicas", replicas.to_string())])
 }
 
 /// Names a `reader` that got the `old` value after a `writer` had finished writing a `new` one.
@@ -130,12 +136,35 @@ fn outdated_read(run: &Evidence<'_>, kind: NoteKind) -> Option<Values> {
     })
 }
 
+/// Names the `kind` of quorum that a waiting client cannot reach, and its [`absence::shortfall`].
+fn no_quorum(run: &Evidence<'_>) -> Option<Values> {
+    let PropertyState::Pending(_, clients) = answered(run) else { return None };
+    clients.into_iter().find_map(|node| {
+        let [read, write] = run.engine.program::<QuorumClient>(node)?.quorums();
+        let last = |label| events(run, EventKind::Send, label).rfind(|it| run.trace().node(*it) == node);
+        let (kind, needed) = match last(QUERY) > last(WRITE) {
+            true => (say!("property.read-quorum", n = read), read),
+            false => (say!("property.write-quorum", n = write), write),
+        };
+        let mut values = absence::shortfall(run, node, &servers(run), needed)?;
+        values.push(("kind", kind));
+        Some(values)
+    })
+}
+
+/// Describes the replicas that are `absent` from the client that has finished last.
+fn absent_replicas(run: &Evidence<'_>) -> Option<Values> {
+    Some(vec![("absent", absence::cut_off(run, run.trace().node(last_reply(run)?), &servers(run))?)])
+}
+
 pub(super) const TABLE: super::Table = super::Table {
     properties: &[("answered", answered)],
     milestones: &[("answered", say!("milestone.operations"), last_reply)],
     observations: &[
+        ("no-quorum", super::Naming(no_quorum)),
+        ("absent-replicas", super::Naming(absent_replicas)),
         ("missed-write", super::Naming(missed_write)),
         ("backward-read", super::Naming(backward_read)),
-        ("small-quorums", super::Plain(has_small_quorums)),
+        ("small-quorums", super::Naming(small_quorums)),
     ],
 };

@@ -7,7 +7,9 @@ use lightcone_programs::raft::{Role, Server, labels};
 use lightcone_words::{say, translated};
 
 use super::observations::Values;
-use super::{PropertyState, events, name_at, names, operations, reachable};
+use super::{
+    PropertyState, absence, events, first_waiting, name_at, names, operations, reachable, running, servers,
+};
 use crate::scenes::Evidence;
 
 /// Checks that every write is answered, and that a leader keeps a majority up to date.
@@ -95,10 +97,14 @@ pub(super) fn is_winner_leading(run: &Evidence<'_>) -> bool {
     })
 }
 
+/// Returns the value of the last write that was acknowledged to a client.
+fn last_written(run: &Evidence<'_>) -> Option<u32> {
+    run.trace().label_number(events(run, EventKind::Decide, WROTE).next_back()?)
+}
+
 /// Returns whether the leader has committed the last write that was acknowledged to the client.
 pub(super) fn is_write_committed(run: &Evidence<'_>) -> bool {
-    let written =
-        events(run, EventKind::Decide, WROTE).next_back().and_then(|it| run.trace().label_number(it));
+    let written = last_written(run);
     written.zip(leader(run)).is_some_and(|(value, (_, server))| {
         server.log().iter().take(server.commit_index() as usize).any(|entry| entry.value == Some(value))
     })
@@ -136,10 +142,61 @@ pub(super) fn disruption(run: &Evidence<'_>) -> Option<Values> {
     Some(vec![("former", name_at(run, former)), ("rivals", names(run, &rivals))])
 }
 
+/// Returns the leader, unless it is paused or deposed.
+fn working_leader(run: &Evidence<'_>) -> Option<NodeId> {
+    let (node, server) = leader(run)?;
+    (run.engine.status(node) == NodeStatus::Up && !is_deposed(run.trace(), server.term())).then_some(node)
+}
+
+fn is_leader_deposed(run: &Evidence<'_>) -> bool {
+    leader(run).is_some_and(|(_, server)| is_deposed(run.trace(), server.term()))
+}
+
+fn leader_without_majority(run: &Evidence<'_>) -> Option<Values> {
+    absence::no_majority(run, working_leader(run)?, &servers(run))
+}
+
+/// If no running server can reach a majority, names those that the best-connected one misses.
+fn no_majority_anywhere(run: &Evidence<'_>) -> Option<Values> {
+    let servers = servers(run);
+    let mut best = (0, *servers.first()?);
+    for node in running(run).filter(|node| servers.contains(node)) {
+        absence::no_majority(run, node, &servers)?;
+        let reached = reachable(run, node).iter().filter(|it| servers.contains(it)).count();
+        if reached > best.0 {
+            best = (reached, node);
+        }
+    }
+    absence::no_majority(run, best.1, &servers)
+}
+
+fn client_without_leader(run: &Evidence<'_>) -> Option<Values> {
+    absence::shortfall(run, first_waiting(&operations::answered(run))?, &[working_leader(run)?], 1)
+}
+
+/// Describes the servers that are `absent` from the leader.
+fn absent_followers(run: &Evidence<'_>) -> Option<Values> {
+    Some(vec![("absent", absence::cut_off(run, working_leader(run)?, &servers(run))?)])
+}
+
+/// Returns whether the leader's log holds the last acknowledged write more than once.
+fn is_write_repeated(run: &Evidence<'_>) -> bool {
+    let written = last_written(run);
+    let Some((_, server)) = leader(run) else { return false };
+    let request = server.log().iter().rfind(|it| it.value == written).and_then(|it| it.session);
+    request.is_some() && server.log().iter().filter(|it| it.session == request).count() > 1
+}
+
 pub(super) const TABLE: super::Table = super::Table {
     properties: &[("raft-progress", progress)],
     milestones: &[("raft-progress", say!("milestone.raft"), operations::last_reply)],
     observations: &[
+        ("leader-without-majority", super::Naming(leader_without_majority)),
+        ("no-majority-anywhere", super::Naming(no_majority_anywhere)),
+        ("client-without-leader", super::Naming(client_without_leader)),
+        ("absent-followers", super::Naming(absent_followers)),
+        ("leader-deposed", super::Plain(is_leader_deposed)),
+        ("write-repeated", super::Plain(is_write_repeated)),
         ("winner-leads", super::Plain(is_winner_leading)),
         ("write-committed", super::Plain(is_write_committed)),
         ("lost-write", super::Naming(lost_write)),

@@ -6,8 +6,10 @@ use lightcone_programs::commander::{BURN, DONE};
 use lightcone_programs::thruster::BURNED;
 use lightcone_words::{say, translated};
 
-use super::{PropertyState, events, waiting};
+use super::observations::Values;
+use super::{PropertyState, absence, events, mishaps, name_at, waiting};
 use crate::scenes::Evidence;
+use crate::scenes::received::input_of;
 
 /// Checks that every acknowledged request had been executed.
 pub(super) fn executed(run: &Evidence<'_>) -> PropertyState {
@@ -44,8 +46,49 @@ pub(super) fn last_acknowledgement(run: &Evidence<'_>) -> Option<EventId> {
     events(run, EventKind::Decide, DONE).next_back()
 }
 
+/// Returns the arrivals that made the server execute one request for the first and for the second time.
+fn repetition(run: &Evidence<'_>) -> Option<[EventId; 2]> {
+    let trace = run.trace();
+    let burns = || events(run, EventKind::Local, BURNED);
+    burns().find_map(|second| {
+        let first =
+            burns().find(|it| *it < second && trace.label_number(*it) == trace.label_number(second))?;
+        Some([input_of(trace, first)?, input_of(trace, second)?])
+    })
+}
+
+/// Names the duplicate that is the `cause` of a repeated execution.
+fn duplicated_request(run: &Evidence<'_>) -> Option<Values> {
+    let [first, second] = repetition(run)?.map(|it| run.trace().message(it));
+    if first != second {
+        return None;
+    }
+    Some(vec![("cause", mishaps::about(run.trace(), first?, translated!("mishap.duplicated")))])
+}
+
+/// Names the `client` whose retry was executed as well as an earlier attempt, and the `cause` of that retry.
+fn retried_request(run: &Evidence<'_>) -> Option<Values> {
+    let (trace, [first, second]) = (run.trace(), repetition(run)?);
+    let retry = trace.cause_elsewhere(first)?.max(trace.cause_elsewhere(second)?);
+    let is_relevant = |sent| trace.label_number(sent) == trace.label_number(retry);
+    if run.engine.is_agent(trace.node(retry)) {
+        return None;
+    }
+    let cause = mishaps::silence(run, retry, [trace.node(retry), trace.node(first)], &is_relevant)?;
+    Some(vec![("client", name_at(run, retry)), ("cause", cause)])
+}
+
+fn absent_executor(run: &Evidence<'_>) -> Option<Values> {
+    let request = run.trace().message(events(run, EventKind::Send, BURN).next_back()?)?;
+    absence::shortfall(run, run.trace().sender(request), &[run.trace().receiver(request)], 1)
+}
+
 pub(super) const TABLE: super::Table = super::Table {
     properties: &[("requests-executed", executed), ("requests-acknowledged", acknowledged)],
     milestones: &[("requests-acknowledged", say!("milestone.requests"), last_acknowledgement)],
-    observations: &[],
+    observations: &[
+        ("duplicated-request", super::Naming(duplicated_request)),
+        ("retried-request", super::Naming(retried_request)),
+        ("absent-executor", super::Naming(absent_executor)),
+    ],
 };
