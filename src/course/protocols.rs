@@ -31,6 +31,7 @@ pub use self::drawing::of_drawing;
 pub use self::ending::{Outcome, record_past, record_until, rewound};
 pub use self::headings::{Heading, heading, headings};
 pub use self::lanes::{BandValue, Lanes, SnapshotRows, buffered, row_value};
+pub use self::news::Landmark;
 pub use self::parser::parse;
 pub use self::properties::Property;
 pub use self::released::{first_scene_id, is_compiled, on_compiled_scene, with_current_names};

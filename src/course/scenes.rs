@@ -48,6 +48,7 @@ pub(crate) use catalogue::audit::ALL as TOTAL_STOCK;
 pub use catalogue::{batch, cascade, circuit, local_and_remote, six_worlds, timeouts};
 pub use catalogue::{debris, shop};
 pub use claim::{Claim, Evidence, Finding, Scope, Verdict};
+pub(crate) use classic::paxos_members;
 pub use dials::{DialOf, Dials};
 pub use legacy::is_legacy;
 pub use legacy::{delivery, real_causes};

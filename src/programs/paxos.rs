@@ -58,7 +58,8 @@ pub struct Proposer {
 }
 
 impl Members {
-    fn majority(&self) -> usize {
+    /// Returns the smallest number of acceptors that is more than half of them.
+    pub fn majority(&self) -> usize {
         self.acceptors.len() / 2 + 1
     }
 
@@ -109,6 +110,11 @@ impl Paxos {
     /// Creates any one of `members`.
     pub fn new(members: Arc<Members>) -> Self {
         Self { members, ..Self::default() }
+    }
+
+    /// Returns the nodes that take part.
+    pub const fn members(&self) -> &Arc<Members> {
+        &self.members
     }
 }
 

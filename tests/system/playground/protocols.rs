@@ -122,7 +122,7 @@ fn deadline_is_not_missed_before_it_passes() {
 fn abort_is_reported_although_it_violates_no_property() {
     for (vote, expected) in [
         ("yes", "Every participant voted yes, so the transaction commits."),
-        ("no", "A participant voted no, so the transaction aborts."),
+        ("no", "The transaction aborts, because Orion voted no."),
     ] {
         let protocol = extended("two-phase-commit", &format!("set: in-doubt.third = {vote}"));
         let run = &protocol.run.spec;

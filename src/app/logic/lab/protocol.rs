@@ -251,6 +251,16 @@ pub fn properties(model: &Model) -> Vec<Property> {
     current(model).map(check).unwrap_or_default()
 }
 
+/// Returns the open protocol's landmarks so far. A single node cannot see them.
+pub(crate) fn landmarks(model: &Model) -> Vec<protocols::Landmark> {
+    match current(model) {
+        Some(protocol) if model.view.view_as == ViewAs::Outside => {
+            protocol.landmarks(&model.spec(), model.engine())
+        }
+        _ => Vec::new(),
+    }
+}
+
 /// Returns whether a property of the open protocol is blocked and none is harmfully violated. A caption that reports a
 /// failure is then amber instead of red.
 pub fn is_blocked(model: &Model) -> bool {

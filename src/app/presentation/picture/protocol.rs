@@ -315,6 +315,10 @@ impl Preview {
                 let is_tight = view.stack != Stack::Alone && length(view) < NARROW && !keys.is_empty();
                 let evidence = if is_tight { Vec::new() } else { self.evidence(model) };
                 decisive::label(model.trace(), keys, &evidence, staging, &mut light);
+                // A scenario's key events tell their own story.
+                if self.keys.is_empty() {
+                    light.tags.extend(protocol::landmarks(model).into_iter().map(|it| (it.event, it.label)));
+                }
                 // In a crowded picture, a label that must be shown may end up far from its event. A scenario's
                 // key events already say what its local events would.
                 let is_needed =
