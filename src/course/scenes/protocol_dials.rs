@@ -13,8 +13,18 @@ use super::{DialOf, Dials, RunSpec};
 pub const OWNER: &str = "protocol";
 
 /// All dials of this module.
-pub const ALL: &[Dial] =
-    &[LENGTH, RECOVERY, FENCING, FIFO, RESEND, WRITE_BACK, RETURN_DELAY, ROUTING.dial, STALE_EXPIRY];
+pub const ALL: &[Dial] = &[
+    LENGTH,
+    RECOVERY,
+    FENCING,
+    FIFO,
+    RESEND,
+    WRITE_BACK,
+    RETURN_DELAY,
+    ROUTING.dial,
+    STALE_EXPIRY,
+    REPLICA_DELAY,
+];
 
 const LENGTH: Dial = Dial::nanos(
     "length",
@@ -70,6 +80,14 @@ const RETURN_DELAY: Dial = Dial::nanos(
     0,
 );
 
+const REPLICA_DELAY: Dial = Dial::nanos(
+    "replica-delay",
+    say!("dial.protocol.replica-delay"),
+    say!("dial.protocol.replica-delay.effect"),
+    (0, 2_000_000_000),
+    0,
+);
+
 const ROUTING: DialOf<Routing> = choices!(
     "routing",
     say!("dial.protocol.routing"),
@@ -121,6 +139,11 @@ impl Dials<'_> {
     /// Returns whether the lease protocol's lock ends a lease when an older lease's timer expires, as in stored runs.
     pub(super) fn obeys_stale_expiry(self) -> bool {
         self.value(OWNER, &STALE_EXPIRY) != 0
+    }
+
+    /// Returns the extra delay of the quorum store's link from Alice to the third replica.
+    pub(super) fn replica_delay(self) -> Duration {
+        Duration(self.value(OWNER, &REPLICA_DELAY).unsigned_abs())
     }
 
     /// Returns `topology` with the chosen routing rule, and with the extra delay of the links to the first node.

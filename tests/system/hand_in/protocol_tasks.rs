@@ -390,7 +390,7 @@ fn linter_gives_the_line_and_the_remedy() {
     let mistaken = mistaken.into_iter().chain(added.map(|line| format!("{BACKWARDS}\n{line}")));
     expect_test::expect![[r#"
         6: there is no protocol "Quorum stor"; perhaps write Quorum store
-        6: quorum-store has no version 9 in this release, whose newest is 1; check the number, or upgrade Lightcone
+        6: quorum-store has no version 9 in this release, whose newest is 2; check the number, or upgrade Lightcone
         7: there is no property "Linearisability"; perhaps write Linearizability
         7: "Linearizability is broken" is not a goal; write a property and then `breaks`, `is blocked` or `holds`, as in `Linearizability breaks`
         7: the goal is reached before the learner has done anything; change `shows` or `set`

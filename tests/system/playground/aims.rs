@@ -34,6 +34,10 @@ fn links_from_an_earlier_fit_keep_their_hashes_and_count_as_fitted() {
         assert_eq!(model.trace().hash().to_string(), hash, "{id}, {fault}");
         // Dials that counted as the user's would stay.
         flip(&mut model, fault, true);
+        if id == "quorum-store" {
+            // The link keeps the former start.
+            model.dispatch(Msg::Dial("protocol.replica-delay".to_owned(), 245_000_000));
+        }
         assert!(protocol::is_unchanged(&model), "{id}, {fault}");
     }
 }

@@ -239,18 +239,19 @@ fn partitioned_quorum_store_is_unavailable_or_inconsistent() {
     check(id, &[partition, "two-questions.writes = one"], &[stale]);
     check(
         id,
-        &[partition, "two-questions.reads = one"],
+        &[partition, "two-questions.reads = one; protocol.replica-delay = 0 ms"],
         &["Availability: Alice is still waiting at the 7 s deadline"],
     );
     check(id, &[partition, "at 9 s heal"], &[]);
     check(id, &[partition, "two-questions.writes = one; two-questions.reads = one"], &[stale]);
     check(id, &["at 0 s crash M1"], &[]);
+    check(id, &["two-questions.reads = one"], &[stale]);
 }
 
 #[test]
 fn write_back_keeps_reads_from_going_backwards() {
     let id = "quorum-store";
-    let reads = "drop send \"write\" at A; drop 2nd send \"write\" at A; at 0.3 s crash A; at 0.6 s crash M3; at 0.7 s read at B";
+    let reads = "drop send \"write\" at A; drop 3rd send \"write\" at A; at 0.3 s crash A; at 0.6 s crash M2; at 0.7 s read at B";
     let undecided = "?Availability: Alice crashed while waiting for replies from a quorum";
     check(
         id,

@@ -191,7 +191,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     let member = |name: &str| NodeSpec::new(name, Role::Server);
     Stage {
         nodes: vec![client("A"), member("M1"), member("M2"), member("M3"), client("B")],
-        topology: if direct.is_some() { direct_topology() } else { topology() },
+        topology: if direct.is_some() { direct_topology(dials.replica_delay()) } else { topology() },
         spawn: Arc::new(spawn),
         script: script(dials, rules.leads != Leads::Nobody),
         horizon: TrueTime::ZERO + Duration::millis(end),
@@ -210,13 +210,17 @@ fn topology() -> Topology {
     topology
 }
 
-/// Links each client to all replicas. The two clients are nearest to different ones.
-fn direct_topology() -> Topology {
+/// Links each client to all replicas. The two clients are nearest to different ones. `extra` slows the link
+/// from the writer to the replica that is nearest to the reader.
+fn direct_topology(extra: Duration) -> Topology {
     let places = [(0.08, 0.5), (0.4, 0.12), (0.5, 0.5), (0.6, 0.88), (0.92, 0.5)];
     let mut topology = Topology::unlinked(places.map(|(x, y)| Place::at(x, y)).to_vec());
     for (replica, from_a, from_b) in [(M1, 30, 50), (M2, 40, 40), (M3, 50, 30)] {
         topology.join(A, replica, Duration::millis(from_a));
         topology.join(B, replica, Duration::millis(from_b));
+    }
+    for link in topology.links.iter_mut().filter(|link| (link.from, link.to) == (A, M3)) {
+        link.delay = link.delay + extra;
     }
     topology.routing = Routing::DirectOnly;
     topology

@@ -7,8 +7,17 @@ use lightcone_app::{Model, Msg, lesson_file, protocol_task, task_link};
 use lightcone_course::protocols::task::FaultKind;
 use lightcone_course::scenes;
 
-use super::Tap::{self, Message};
-use super::{is_solved, opened_task, perform, solution};
+use super::Tap::{self, Command, Message, Seek};
+use super::{is_solved, opened_task, perform};
+
+/// Makes the quorum store's reads go backwards. The built-in task's solution is for the former start.
+const BACKWARDS: &[Tap] = &[
+    Message("Lose", ("Alice", "write", 0)),
+    Message("Lose", ("Alice", "write", 2)),
+    Seek(("Bob", "reads", 0)),
+    Command("Bob reads"),
+    Message("Lose", ("Replica 2", "has", 1)),
+];
 
 fn lab(id: &str, taps: &[Tap]) -> Model {
     let mut model = Model::new(scenes::OPENING);
@@ -30,12 +39,12 @@ fn first_draft(model: &Model) -> Draft {
 
 #[test]
 fn student_solves_a_task_that_was_set_from_the_teachers_run() {
-    let draft = first_draft(&lab("quorum-store", &solution("quorum-store")));
+    let draft = first_draft(&lab("quorum-store", BACKWARDS));
     assert_eq!((draft.task.goal().as_str(), draft.task.target), ("Violate Linearizability", 3));
     assert_eq!(draft.task.kinds, [FaultKind::Lose]);
     let mut student = opened_task(&draft.task.id().expect("an ID"));
     assert!(protocol::is_unchanged(&student) && !is_solved(&student));
-    perform(&mut student, &solution("quorum-store"));
+    perform(&mut student, BACKWARDS);
     assert!(is_solved(&student));
 }
 
@@ -47,7 +56,7 @@ fn id_does_not_depend_on_the_solution() {
 
 #[test]
 fn form_refuses_limits_that_the_teachers_run_exceeds() {
-    let mut draft = first_draft(&lab("quorum-store", &solution("quorum-store")));
+    let mut draft = first_draft(&lab("quorum-store", BACKWARDS));
     draft.task.target = 2;
     assert!(draft.check().unwrap_err().starts_with("Enter a target from 3 to 99."));
     (draft.task.target, draft.task.kinds) = (4, vec![FaultKind::Crash]);
@@ -92,7 +101,7 @@ fn restoring_task_carries_its_faults_but_not_the_setting_that_solves_it() {
 fn task_has_the_same_text_in_its_id_and_in_its_file() {
     let scenarios = [
         ("lease", "fencing", &["Violate Single holder", "Restore Serializability"][..]),
-        ("quorum-store", "stale-read", &["Violate Linearizability"]),
+        ("quorum-store", "reads-go-backwards", &["Violate Linearizability"]),
         ("two-phase-commit", "ask-a-peer", &["Restore Termination"]),
         ("gossip", "source-dies-at-once", &["Block Eventual delivery"]),
     ];
@@ -109,10 +118,7 @@ fn task_has_the_same_text_in_its_id_and_in_its_file() {
 fn task_with_too_many_given_faults_for_an_id_is_still_a_file_with_the_teachers_question() {
     let mut model = in_scenario("request-retry", "idempotency-keys");
     for nth in 0..20 {
-        perform(
-            &mut model,
-            &[Tap::Command("Send a request"), Message("Duplicate", ("Kourou", "burn", nth + 1))],
-        );
+        perform(&mut model, &[Command("Send a request"), Message("Duplicate", ("Kourou", "burn", nth + 1))]);
     }
     let task = first_draft(&model).task;
     assert_eq!(task.id(), None);
