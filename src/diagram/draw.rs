@@ -9,6 +9,8 @@ mod wire;
 
 pub(crate) use self::arrows::sample;
 pub(crate) use self::bands::band;
+use lightcone_engine::base::NodeId;
+
 use crate::frame::Frame;
 use crate::kit::label_placement::badge;
 use crate::kit::marks::leader;
@@ -31,6 +33,11 @@ impl Picture {
         self.labels.iter().any(|label| label.font == Font::Cells && cells(&label.text).len() > 1)
     }
 
+    /// Returns the index of the entry that counts the events of `node` in a vector timestamp.
+    pub(crate) fn vector_entry(&self, node: NodeId) -> usize {
+        self.vector_order.iter().position(|it| *it == node).unwrap_or_else(|| node.index())
+    }
+
     /// Returns the height in pixels of the lane names at the top of a vertical picture.
     pub fn lane_names_height(&self) -> f64 {
         self.frame.left - 12.0
@@ -44,7 +51,7 @@ impl Picture {
             let tone = if own.is_own { Tone::Accent } else { Tone::Ink };
             let mut figure = Figure::new("lane-name", "", tone).with(name, Style::fill(tone));
             if self.has_vectors() {
-                stamp::colour_name(&mut figure, &own.text, own.node.index());
+                stamp::colour_name(&mut figure, &own.text, self.vector_entry(own.node));
             }
             names.push(figure);
         }
@@ -88,7 +95,7 @@ pub(crate) fn drawing(picture: &Picture, cards: Vec<Figure>) -> Drawing {
         let figures = layers.iter_mut().flatten().filter(|figure| figure.class == "lane");
         figures
             .zip(&picture.lanes)
-            .for_each(|(it, lane)| stamp::colour_name(it, &lane.text, lane.node.index()));
+            .for_each(|(it, lane)| stamp::colour_name(it, &lane.text, picture.vector_entry(lane.node)));
     }
     layers.extend(picture.snapshot_cut.iter().map(|cut| orient_layer(frame.is_vertical, vec![cut.clone()])));
     layers.extend(picture.aids.bars.iter().map(|bar| vec![bar.clone()]));

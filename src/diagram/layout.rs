@@ -267,6 +267,7 @@ impl<'a> PictureBuilder<'a> {
                 title: say!("diagram.space-time-diagram").to_owned(),
                 description: String::new(),
                 lanes: Vec::new(),
+                vector_order: if staging.dots.is_some() { view.lanes.clone() } else { Vec::new() },
                 ticks: Vec::new(),
                 bands: Vec::new(),
                 blocks: Vec::new(),

@@ -39,7 +39,8 @@ pub(crate) fn figure(entry: &Legend) -> Figure {
         Sign::Band(kind) => {
             let (width, height) = (if kind == BandKind::Moment { 3.0 } else { 20.0 }, 10.0);
             let at = Point::new(left + (22.0 - width) / 2.0, y - height / 2.0);
-            draw::band(&Band::new(kind, at, width, height, String::new()), false).shapes
+            let tone = if kind == BandKind::Belief { Tone::Accent } else { Tone::Concurrent };
+            draw::band(&Band { tone, ..Band::new(kind, at, width, height, String::new()) }, false).shapes
         }
         sign => vec![draw::sample(sign == Sign::Reply, Point::new(left, y), Point::new(left + 22.0, y))],
     };

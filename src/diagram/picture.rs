@@ -25,6 +25,8 @@ pub struct Picture {
     pub description: String,
     /// The visible lanes, from top to bottom.
     pub lanes: Vec<Lane>,
+    /// The nodes in the order of the entries of a vector timestamp. Empty if that is the order of their IDs.
+    pub(crate) vector_order: Vec<NodeId>,
     /// The tick marks on the time axis.
     pub ticks: Vec<Tick>,
     /// The background areas, such as causal cones, pauses, outages, partitions and cut links.

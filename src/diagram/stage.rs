@@ -60,6 +60,8 @@ pub struct Staging<'a> {
     pub hides_cards: bool,
     /// The changes of the nodes' key states up to the current time, in order.
     pub key_states: Vec<crate::KeyState>,
+    /// The nodes that have a colour of their own, selected by their index. Their messages and beliefs take it.
+    pub coloured_nodes: Vec<NodeId>,
     /// What the run's snapshot algorithm has recorded, if it has one.
     pub snapshot: Option<crate::Snapshot>,
     /// The running simulation, if any. Its programs supply the labels for their messages.
@@ -179,7 +181,7 @@ impl Stage {
         let cards = self.cards.iter().map(|card| {
             let mut figure = card::figure(card);
             if has_vectors {
-                stamp::colour_name(&mut figure, &card.view.name, card.view.node.index());
+                stamp::colour_name(&mut figure, &card.view.name, self.picture.vector_entry(card.view.node));
             }
             figure
         });

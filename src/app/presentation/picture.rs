@@ -34,7 +34,7 @@ use lightcone_diagram as diagram;
 use lightcone_diagram::{
     Broken, Compared, Half, Index, LabelMemory, Source, Spotlight, Stack, Stage, Stamps, View, World,
 };
-use lightcone_engine::base::{EventId, MessageId, TrueTime};
+use lightcone_engine::base::{EventId, MessageId, NodeId, TrueTime};
 use lightcone_engine::clocks;
 use lightcone_engine::sim::{Engine, InFlight, Setup, Trace};
 
@@ -137,7 +137,7 @@ impl PictureCache {
         let is_between_taps = pacing::awaits_further_tap(model) && pacing::added_acts(model) > 0;
         memory.hold(is_between_taps && pacing::keeps_labels(model));
         let dots = staging.dots.as_deref();
-        let mut stage = self.with_source(model, dots, |source| {
+        let mut stage = self.with_source(model, dots.map(|dots| (dots, &laid.lanes[..])), |source| {
             memory.stage(source, laid, &staging, model.is_moving() || self.is_gliding())
         });
         self.labels[0] = memory;
@@ -286,10 +286,17 @@ impl PictureCache {
         });
     }
 
-    fn with_source<T>(&self, model: &Model, dots: Option<&Dots>, draw: impl FnOnce(&Source<'_>) -> T) -> T {
+    /// Calls `draw` with the model's run. `dots` holds the dots that timestamps count, and the order of the lanes.
+    fn with_source<T>(
+        &self,
+        model: &Model,
+        dots: Option<(&Dots, &[NodeId])>,
+        draw: impl FnOnce(&Source<'_>) -> T,
+    ) -> T {
         let (flights, mut broken) = (model.engine().in_flight(), model.broken());
         broken.extend(self.difference.clone());
-        let stamp = |event| screen::stamp_among(model, dots, event);
+        let (dots, lanes) = dots.unzip();
+        let stamp = |event| screen::stamp_among(model, dots, lanes.unwrap_or_default(), event);
         let ghost = self.ghost.as_ref().zip(model.ghost());
         let ghost = ghost.map(|((_, index), (trace, causality))| Source::new(trace, index, causality));
         draw(&Source {

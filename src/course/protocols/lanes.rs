@@ -22,6 +22,10 @@ pub struct Lanes {
     readings: Vec<(&'static str, Pick)>,
     /// The card rows of a snapshot algorithm, if the protocol is one.
     pub snapshot: Option<SnapshotRows>,
+    /// The IDs of the node that grants a lease, and of the nodes that take turns holding it.
+    pub lease: Option<(&'static str, Vec<&'static str>)>,
+    /// The labels of the routine messages and local events of which only the first in view is labelled.
+    pub labelled_first: Vec<&'static str>,
     /// Whether scenarios open in the protocol's own picture instead of the diagram.
     pub opens_in_picture: bool,
 }
@@ -33,6 +37,8 @@ struct Part {
     text: &'static str,
     /// The card row that fills the placeholder.
     row: &'static str,
+    /// The value that stands for "none", at which the part is omitted.
+    unless: Option<&'static str>,
 }
 
 /// The labels of the card rows in which a snapshot algorithm keeps its amounts.
@@ -58,7 +64,8 @@ pub struct BandValue {
 }
 
 impl Lanes {
-    pub(super) const KEYS: [&'static str; 5] = ["role", "band", "reading", "snapshot", "scenarios open in"];
+    pub(super) const KEYS: [&'static str; 7] =
+        ["role", "band", "reading", "snapshot", "lease", "label first", "scenarios open in"];
 
     /// Reads a line with one of [`Self::KEYS`].
     pub(super) fn read(
@@ -85,6 +92,12 @@ impl Lanes {
                 let (name, event) = value.split_once(" = ").ok_or("write `reading: NAME = EVENT`")?;
                 self.readings.push((name, reader.pick(event)?));
             }
+            "lease" => {
+                let (lock, holders) =
+                    value.split_once(" | ").ok_or("write `lease: LOCK | HOLDER, HOLDER`")?;
+                self.lease = Some((node_ids(run, lock)?[0], node_ids(run, holders)?));
+            }
+            "label first" => self.labelled_first.extend(value.split(',').map(str::trim)),
             "snapshot" => {
                 let [held, recorded, in_transit, total] = Vec::from_iter(value.split('|').map(str::trim))[..]
                 else {
@@ -117,6 +130,9 @@ impl Lanes {
         for (_, part) in self.bands.iter().filter(|(id, _)| *id == node) {
             band.colour = None;
             let Some((value, colour)) = row_value(card, part.row) else { continue };
+            if part.unless == Some(&value) {
+                continue;
+            }
             // Like an arrow, a value without a colour takes that of its number, such as the ballot in `(2, Rome)`.
             let number = value.trim_start_matches('(').split(',').next().and_then(|it| it.parse().ok());
             band.colour = colour.or(number.filter(|number| *number > 0));
@@ -146,14 +162,16 @@ pub fn buffered(engine: &Engine, node: NodeId) -> Vec<(usize, u32)> {
 
 impl Part {
     fn read(text: &'static str) -> Result<Self, String> {
+        let (text, unless) =
+            text.split_once(" unless ").map_or((text, None), |(text, value)| (text, Some(value)));
         match text.split_once('{').and_then(|(_, rest)| rest.split_once('}')) {
-            Some((row, rest)) if !row.is_empty() && !rest.contains('{') => Ok(Self { text, row }),
+            Some((row, rest)) if !row.is_empty() && !rest.contains('{') => Ok(Self { text, row, unless }),
             _ => Err(format!("{text:?} must name one row of the card; write `term {{term}}`")),
         }
     }
 }
 
-/// Returns the text and colour of the row `label`, or `None` if it holds no single value.
+/// Returns the text and colour of the row `label`, or `None` if it holds no value, count or vector.
 pub fn row_value(card: &NodeCard, label: &str) -> Option<(String, Option<u32>)> {
     match &card.rows.iter().find(|row| row.label == *label)?.widget {
         Widget::Value(item) if !item.text.is_empty() => {
@@ -161,6 +179,11 @@ pub fn row_value(card: &NodeCard, label: &str) -> Option<(String, Option<u32>)> 
             Some((item.text.split(" · ").next()?.to_owned(), item.colour))
         }
         Widget::Count { count, .. } => Some((count.to_string(), None)),
+        Widget::Vector { cells, .. } => {
+            // The sum changes the colour whenever a vector of counts grows.
+            let sum = cells.iter().fold(0, |sum: u32, cell| sum.wrapping_add(*cell as u32));
+            Some((format!("{cells:?}"), (sum > 0).then_some(sum)))
+        }
         _ => None,
     }
 }

@@ -39,7 +39,10 @@ fn of_entry<'t>(key: &str, value: &'t str) -> Vec<&'t str> {
         "property" | "scenario" | "step" | "news" | "headline" | "saved" => fields.skip(1).collect(),
         "role" => vec![annotation],
         // A part that is only a placeholder has nothing to translate.
-        "band" => annotation.split(" | ").filter(|part| part.strip_circumfix('{', '}').is_none()).collect(),
+        "band" => {
+            let parts = annotation.split(" | ").filter_map(|part| part.split(" unless ").next());
+            parts.filter(|part| part.strip_circumfix('{', '}').is_none()).collect()
+        }
         _ => Vec::new(),
     }
 }

@@ -105,9 +105,9 @@ fn partition_bar(band: &Band, is_hatched: bool) -> Figure {
 /// line with a tick at each end.
 fn belief(band: &Band) -> Figure {
     let (left, right, middle) = (band.at.x, band.at.x + band.width, band.at.y + band.height / 2.0);
-    let style = Style::line(Tone::Accent, 1.6);
+    let style = Style::line(band.tone, 1.6);
     let end = |x: f64| Shape::Line(Point::new(x, band.at.y), Point::new(x, band.at.y + band.height));
-    Figure::new("belief", "", Tone::Accent)
+    Figure::new("belief", "", band.tone)
         .with(Shape::Line(Point::new(left, middle), Point::new(right, middle)), style.dashed(DASH))
         .with(end(left), style)
         .with(end(right), style)

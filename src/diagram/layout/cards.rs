@@ -51,7 +51,7 @@ impl PictureBuilder<'_> {
 
     pub(super) fn lay_cards(&mut self, size: Size) {
         for (index, row) in self.rows.iter().enumerate() {
-            let size = size.with_rows(self.staging.cards[row.node.index()].rows.len());
+            let size = size.of_card(&self.staging.cards[row.node.index()], self.frame.gap - 4.0);
             let extent = self.frame.turned(Point::new(size.width, size.height));
             let seat_in = |seats: &[NodeId]| seats.iter().position(|node| *node == row.node);
             let Staging { seats, subjects, .. } = self.staging;

@@ -237,16 +237,18 @@ impl PictureBuilder<'_> {
         boxes.extend(
             self.cards.iter().map(|card| Rect::new(card.at.x, card.at.y, card.extent().0, card.extent().1)),
         );
+        let is_narrow_scenario =
+            self.view.is_compact && !self.staging.key_events.is_empty() && self.view.width < MIN_LEADER_WIDTH;
         let led = self.field.best_with_leader(
             request,
             &feet,
             &boxes,
-            if tie.need == LabelPriority::Named || is_rescued {
+            if tie.need == LabelPriority::Named && is_narrow_scenario && near.is_some() {
+                // A label beyond the next lane would seem to belong there, which is worse than covering an arrow.
+                cost.min(self.frame.gap)
+            } else if tie.need == LabelPriority::Named || is_rescued {
                 cost
-            } else if self.view.is_compact
-                && !self.staging.key_events.is_empty()
-                && self.view.width < MIN_LEADER_WIDTH
-            {
+            } else if is_narrow_scenario {
                 0.0
             } else if self.view.is_compact {
                 MAX_LEADER_COST / 2.0

@@ -50,6 +50,8 @@ const MAX_FULL_CARDS: usize = 6;
 /// Minimum width of a card that shows a log, in pixels.
 const MIN_LOG_CARD: f64 = 38.0;
 const MAX_LOG_CARD: f64 = 316.0;
+/// Minimum width of a compact picture whose cards are widened for their logs, in pixels.
+const MIN_WIDTH_FOR_WIDE_LOGS: f64 = 900.0;
 
 /// The dimensions of a picture, as computed by [`measure`].
 pub(super) struct Measures {
@@ -221,7 +223,8 @@ fn card_size(frame: &Frame, bands: &[Vec<NodeId>], view: &View, staging: &Stagin
         return None;
     }
     if let Some(size) = card::compact_size(rows, frame.gap - 4.0).filter(|_| view.is_compact) {
-        return Some(size);
+        let is_wide = has_log && frame.width >= MIN_WIDTH_FOR_WIDE_LOGS;
+        return Some(if is_wide { Size { width: card::COMPACT_LOG_WIDTH, ..size } } else { size });
     }
     let height =
         if cards.len() > MAX_FULL_CARDS && !has_log { (frame.gap - 2.0).min(30.0) } else { frame.gap - 5.0 };

@@ -402,7 +402,14 @@ impl PictureBuilder<'_> {
     pub(crate) fn conversation_tone(&self, message: MessageId) -> Tone {
         let is_attack = self.staging.engine.is_some_and(|engine| words::is_from_attacker(engine, message));
         let tone = if self.view.has_written_labels { chip::tone_of_content } else { chip::tone };
-        tone(self.source.trace, message, self.items.get(&message), is_attack)
+        let trace = self.source.trace;
+        let tone = tone(trace, message, self.items.get(&message), is_attack);
+        let ends = [trace.sender(message), trace.receiver(message)];
+        match self.staging.coloured_nodes.iter().find(|node| ends.contains(node)) {
+            // Attacks and rejections keep their colours.
+            Some(node) if matches!(tone, Tone::Stage(_)) => Tone::conversation(node.0.into()),
+            _ => tone,
+        }
     }
 
     /// Describes the outcome of a message copy, such as received or lost.

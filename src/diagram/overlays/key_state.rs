@@ -157,18 +157,20 @@ fn name_dot(sheet: &mut PictureBuilder<'_>, state: &KeyState, label: &str) {
 pub(super) fn label(sheet: &mut PictureBuilder<'_>, strips: &[Strip<'_>]) {
     let mut explained = None;
     for strip in strips {
-        // A bare number needs an earlier label on its lane, and must not be taken for a timestamp.
-        let allows_number = explained == Some(strip.row.node) && !sheet.view.shows("stamps");
-        let has_words = |text: &Text<'_>| text.0.parse::<i64>().is_err();
+        // A bare number needs an earlier label on its lane. Neither it nor a vector must be taken for a timestamp.
+        let has_stamps = sheet.view.shows("stamps");
+        let allows_number = explained == Some(strip.row.node) && !has_stamps;
+        let stands_alone =
+            |text: &Text<'_>| text.0.contains(char::is_alphabetic) || text.0.starts_with('[') && !has_stamps;
         let forms = Vec::from_iter(strip.state.labels.iter().map(|it| Text(it, Font::State, strip.tone)));
         // A state that has just begun has no length yet, so its label may reach beyond the current time.
         let end = if strip.is_current { sheet.cards_begin - GAP } else { strip.to };
         let is_said = is_written(sheet, strip, &strip.state.labels[0])
             || forms
                 .iter()
-                .any(|text| (allows_number || has_words(text)) && put_inside(sheet, strip, *text, end))
+                .any(|text| (allows_number || stands_alone(text)) && put_inside(sheet, strip, *text, end))
             || strip.is_current
-                && forms.iter().any(|text| has_words(text) && put_beside(sheet, strip, *text));
+                && forms.iter().any(|text| stands_alone(text) && put_beside(sheet, strip, *text));
         if is_said {
             explained = Some(strip.row.node);
         } else {

@@ -156,6 +156,12 @@ fn candidates(sheet: &PictureBuilder<'_>) -> Vec<Candidate> {
     let names_heard =
         arrows.iter().filter(is_heard).count() <= MAX_LABELLED_STUBS && !sheet.view.shows("stamps");
     let named = sheet.staging.spotlight.as_ref().map_or(&[][..], |light| &light.named_messages);
+    let is_routine = |arrow: &Arrow| {
+        let light = sheet.staging.spotlight.as_ref();
+        arrow.copy == 0
+            && !arrow.is_selected
+            && light.is_some_and(|it| it.unlabelled.contains(&arrow.message))
+    };
     let rank = |(index, arrow): (usize, &Arrow)| {
         let name = named.iter().position(|message| *message == arrow.message);
         let kind = match arrow.kind {
@@ -165,7 +171,7 @@ fn candidates(sheet: &PictureBuilder<'_>) -> Vec<Candidate> {
             ArrowKind::InFlight if arrow.has_tip => 0,
             ArrowKind::Lost | ArrowKind::Corrupted | ArrowKind::Injected => 0,
             ArrowKind::Arrived if resend_remark(sheet, arrow).is_some() => 0,
-            ArrowKind::Arrived if name.is_none() && sheet.is_crowded() => return None,
+            ArrowKind::Arrived if name.is_none() && (sheet.is_crowded() || is_routine(arrow)) => return None,
             ArrowKind::Arrived | ArrowKind::Waiting => 1,
             ArrowKind::Stub
                 if !sheet.is_outside()

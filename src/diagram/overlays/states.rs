@@ -258,8 +258,10 @@ fn draw_belief(
     {
         return;
     }
+    let is_coloured = sheet.staging.coloured_nodes.contains(&row.node);
+    let tone = if is_coloured { Tone::conversation(row.node.0.into()) } else { Tone::Accent };
     if !is_redundant(sheet, note, &says) {
-        let text = Text(&says, Font::Tag, Tone::Accent);
+        let text = Text(&says, Font::Tag, tone);
         let places = sheet.along_band(text, (from, to), y).chain([Point::new(from + length / 2.0, y)]);
         sheet.say(text, places, Point::new(from.midpoint(to), y));
     }
@@ -267,7 +269,10 @@ fn draw_belief(
         say!("overlay.states-belief", node = sheet.source.trace.shown_name(row.node), says)
     });
     let at = Point::new(from, y - 3.0);
-    sheet.picture.bands.push(Band::new(BandKind::Belief, at, (to - from).max(2.0), 6.0, name));
+    sheet
+        .picture
+        .bands
+        .push(Band { tone, ..Band::new(BandKind::Belief, at, (to - from).max(2.0), 6.0, name) });
 }
 
 /// Returns whether labelling the state interval `note` with `says` would repeat the label of the visible

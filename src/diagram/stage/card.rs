@@ -32,6 +32,8 @@ const ROW: f64 = 26.0;
 pub(super) const MIN_ROW: f64 = 21.5;
 /// Width of a compact card, in pixels.
 pub(crate) const COMPACT_WIDTH: f64 = 176.0;
+/// Width of a compact card that shows a replicated log in a wide picture, in pixels.
+pub(crate) const COMPACT_LOG_WIDTH: f64 = 224.0;
 /// Height of a compact card without its rows, in pixels.
 const COMPACT_HEAD: f64 = 24.0;
 /// Height of a row on a compact card, in pixels.
@@ -249,6 +251,19 @@ impl Size {
         };
         Self { height: self.height.min(needed), ..self }
     }
+
+    /// Returns the size for `card`. A compact card's log gets a row of indices if that fits in `room` pixels.
+    pub(crate) fn of_card(self, card: &CardView, room: f64) -> Self {
+        let size = self.with_rows(card.rows.len());
+        let height = size.height + log::INDEX_ROW;
+        let shows_log = size.form == Form::Compact && size.rows >= card.rows.len() && card.log().is_some();
+        if shows_log && height <= room { Self { height, ..size } } else { size }
+    }
+
+    /// Returns the height of the row of indices that [`Self::of_card`] has added to `rows` rows, or 0.
+    fn index_row(self, rows: usize) -> f64 {
+        self.height - self.with_rows(rows).height
+    }
 }
 
 /// Returns the size of a compact card with up to `rows` rows, or `None` if no row fits in `height` pixels.
@@ -327,6 +342,9 @@ impl PlacedCard {
                 let log = view.rows.remove(place);
                 view.rows.insert(last, log);
             }
+        }
+        if size.form == Form::Compact {
+            view.logs = view.logs.growing(size.index_row(view.rows.len()) > 0.0);
         }
         Self { view, at, size }
     }

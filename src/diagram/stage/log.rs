@@ -13,6 +13,8 @@ const LINE: f64 = 22.0;
 const MIN_LINE: f64 = 16.0;
 /// Maximum width of a log entry that shows only its term, in pixels.
 const TERM: f64 = 20.0;
+/// Height of the row of indices above a log, in pixels.
+pub(super) const INDEX_ROW: f64 = 12.0;
 
 /// The largest dimensions among all nodes' replicated logs. Every log is laid out for these, so that the
 /// entries line up.
@@ -23,6 +25,10 @@ pub(crate) struct Extent {
     /// The width of the widest term number, in pixels. `command` is the width of the widest command.
     term: f64,
     command: f64,
+    /// Whether entries grow to use spare width.
+    grows: bool,
+    /// Whether there is a row for the entries' indices above the log.
+    has_indices: bool,
 }
 
 impl Extent {
@@ -34,6 +40,18 @@ impl Extent {
             self.command = self.command.max(Font::Small.width(&entry.command) + 8.0);
         }
         self
+    }
+
+    /// Returns these dimensions for the log on a compact card.
+    pub(crate) const fn growing(self, has_indices: bool) -> Self {
+        Self { grows: true, has_indices, ..self }
+    }
+
+    /// Returns the dimensions and the commands' font for a log that is `width` pixels wide.
+    fn fitted(self, width: f64) -> (Self, Font) {
+        let large = Self { term: self.term + 5.0, command: 1.2 * self.command, ..self };
+        let fits = self.entries as f64 * (large.term + large.command) <= width;
+        if self.grows && fits { (large, Font::Bold) } else { (self, Font::Small) }
     }
 }
 
@@ -47,7 +65,7 @@ pub(crate) fn draw(
     corner: Point,
     (width, height): (f64, f64),
 ) -> Vec<(Shape, Style)> {
-    let all = all.with(log);
+    let (all, font) = all.with(log).fitted(width);
     let lines = ((height / MIN_LINE) as usize).max(1);
     let fitting = |cell: f64| (((width + 0.1) / cell) as usize).max(1);
     let whole = (all.term + all.command).max(1.0);
@@ -95,16 +113,14 @@ pub(crate) fn draw(
         shapes.push((centred(at, cell - 2.0, 2.0 * half, 4.0), style));
         let term = Point::new(if has_commands { start + all.term / 2.0 } else { at.x }, at.y);
         shapes.push(text_shape(&entry.term.to_string(), Font::Cells, ink, term, Anchor::Middle));
+        if all.has_indices {
+            let above = at.moved(0.0, -(high + INDEX_ROW) / 2.0);
+            shapes.push(text_shape(&(place + 1).to_string(), Font::Small, Tone::Dim, above, Anchor::Middle));
+        }
         if has_commands {
             let x = start + all.term;
             shapes.push(line(Point::new(x, at.y - half), Point::new(x, at.y + half)));
-            shapes.push(text_shape(
-                &entry.command,
-                Font::Small,
-                ink,
-                Point::new(x + 3.0, at.y),
-                Anchor::Start,
-            ));
+            shapes.push(text_shape(&entry.command, font, ink, Point::new(x + 3.0, at.y), Anchor::Start));
         }
         if is_gone {
             shapes.push(line(Point::new(start, at.y + half), Point::new(start + cell - 2.0, at.y - half)));

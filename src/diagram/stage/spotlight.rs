@@ -19,6 +19,8 @@ pub struct Spotlight {
     pub named_messages: Vec<MessageId>,
     /// The events that the lesson text mentions. Their labels are placed first.
     pub named_events: Vec<EventId>,
+    /// The routine messages that get no label once they have arrived, unless they are named or selected.
+    pub unlabelled: BTreeSet<MessageId>,
     /// The events that the current lesson question asks about.
     pub asked_events: Vec<EventId>,
     /// The nodes whose next event the current lesson question asks the learner to predict.

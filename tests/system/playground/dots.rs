@@ -115,7 +115,7 @@ fn cone_tones(markers: &[Marker], selected: usize) -> Vec<Tone> {
     tones
 }
 
-fn assert_stamps(picture: &Picture, markers: &[Marker], stamp: fn(&Marker) -> String, run: &str) {
+fn assert_stamps(picture: &Picture, markers: &[Marker], stamp: impl Fn(&Marker) -> String, run: &str) {
     for dot in &picture.dots {
         let expected = stamp(&markers[marker_of(markers, dot.event)]);
         assert!(dot.name.contains(&format!(" {expected};")), "{run}: {expected} for {}", dot.name);
@@ -144,7 +144,10 @@ pub(super) fn assert_matches_picture(model: &mut Model, share: f64, run: &str) {
     show_stamps(model, "vector");
     dots::tap(model, *markers[selected].events.last().expect("an event"));
     let picture = whole_run(model, &mut cache);
-    assert_stamps(&picture, &markers, |it| bracketed(&it.vector), run);
+    let mut order = Vec::from_iter(picture.lanes.iter().map(|lane| lane.node.index()));
+    order.extend(order.len()..model.trace().nodes());
+    let vector = |it: &Marker| bracketed(&Vec::from_iter(order.iter().map(|node| it.vector[*node])));
+    assert_stamps(&picture, &markers, vector, run);
     let tones = cone_tones(&markers, selected);
     for dot in &picture.dots {
         // A concurrent crash keeps its own colour.
@@ -156,7 +159,7 @@ pub(super) fn assert_matches_picture(model: &mut Model, share: f64, run: &str) {
     assert_eq!((picture.counts.past, picture.counts.future, picture.counts.concurrent), sizes, "{run}");
     let Inspector::Event(inspected) = screen::inspector(model) else { panic!("{run}: no event") };
     assert_eq!(inspected.cones, sizes, "{run}");
-    for stamp in [markers[selected].lamport.to_string(), bracketed(&markers[selected].vector)] {
+    for stamp in [markers[selected].lamport.to_string(), vector(&markers[selected])] {
         assert!(inspected.stamps.iter().any(|row| row.stamp == stamp), "{run}: {stamp}");
     }
 }

@@ -8,14 +8,14 @@ use lightcone_analysis::dots::{Dot, Dots};
 use lightcone_analysis::quiz::Question;
 use lightcone_analysis::stamps::can_be_told;
 use lightcone_analysis::{EventStamps, Stamps, judgement};
-use lightcone_engine::base::{EventId, WallReading};
+use lightcone_engine::base::{EventId, NodeId, WallReading};
 use lightcone_engine::clocks::{self, ClockEntry, Guarantee, LamportStamp, VectorStamp};
 use lightcone_words::say;
 
 use super::second::Cause;
 use super::words::event_name;
 use crate::Model;
-use crate::logic::lab::dots;
+use crate::logic::lab::{dots, lane_order};
 use crate::state::titles;
 
 /// The IDs of the clocks that count only a diagram's dots, if it has them.
@@ -38,12 +38,12 @@ pub struct StampRow {
 
 /// Formats the selected clock's timestamp for `event`.
 pub fn stamp(model: &Model, event: EventId) -> String {
-    stamp_among(model, dots::of(model).as_deref(), event)
+    stamp_among(model, dots::of(model).as_deref(), &lane_order::of(model), event)
 }
 
 /// Like [`stamp`], but counts only `dots`, if given. An event without a dot then has no Lamport or vector
-/// timestamp, and wall-clock readings are rounded to milliseconds.
-pub(crate) fn stamp_among(model: &Model, dots: Option<&Dots>, event: EventId) -> String {
+/// timestamp, and wall-clock readings are rounded to milliseconds. A dot's vector follows the order of `lanes`.
+pub(crate) fn stamp_among(model: &Model, dots: Option<&Dots>, lanes: &[NodeId], event: EventId) -> String {
     // In a quiz, hide the timestamp being asked for, and those derived from it, which the next question may
     // ask for.
     if let Some((Question::Number(asked, _), given)) = model.quiz()
@@ -57,7 +57,7 @@ pub(crate) fn stamp_among(model: &Model, dots: Option<&Dots>, event: EventId) ->
     let stamps = stamps.at(model.trace(), model.causality(), event);
     match dots {
         Some(dots) if DOT_CLOCKS.contains(&clock.id) => {
-            dots.get(event).map_or_else(String::new, |dot| dot_stamp(clock, &stamps, dot))
+            dots.get(event).map_or_else(String::new, |dot| dot_stamp(clock, &stamps, dot, lanes))
         }
         Some(_) if clock.id == "wall" => {
             let wall = WallReading((stamps.wall.0 + MILLISECOND / 2).div_euclid(MILLISECOND) * MILLISECOND);
@@ -68,8 +68,9 @@ pub(crate) fn stamp_among(model: &Model, dots: Option<&Dots>, event: EventId) ->
 }
 
 /// Formats the Lamport or vector timestamp of `dot`. `stamps` supplies the other clocks, which are not read.
-fn dot_stamp(clock: &ClockEntry, stamps: &EventStamps, dot: &Dot) -> String {
-    let (lamport, vector) = (LamportStamp(dot.lamport), VectorStamp(dot.vector.as_slice().into()));
+fn dot_stamp(clock: &ClockEntry, stamps: &EventStamps, dot: &Dot, lanes: &[NodeId]) -> String {
+    let (lamport, vector) =
+        (LamportStamp(dot.lamport), VectorStamp(lane_order::arranged(&dot.vector, lanes).as_slice().into()));
     (clock.label)(&EventStamps { lamport, vector, ..stamps.clone() }.as_clocks())
 }
 
@@ -91,11 +92,12 @@ fn dot_row(model: &Model, dots: &Dots, clock: &'static ClockEntry, why: &Derivat
             say!("stamps.one-more-than-the-larger", own = own.lamport, brought = sender.lamport)
         }
     };
+    let lanes = lane_order::of(model);
     let source = |cause: &Dot| {
-        from(model, cause.first, say!("stamps.of-dot", stamp = dot_stamp(clock, &why.stamps, cause)))
+        from(model, cause.first, say!("stamps.of-dot", stamp = dot_stamp(clock, &why.stamps, cause, &lanes)))
     };
     let from = previous.into_iter().chain(sender).map(source).collect();
-    StampRow { clock: title, stamp: dot_stamp(clock, &why.stamps, dot), how, from }
+    StampRow { clock: title, stamp: dot_stamp(clock, &why.stamps, dot, &lanes), how, from }
 }
 
 /// Returns every clock's timestamp for `event`, in catalogue order.

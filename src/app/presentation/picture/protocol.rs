@@ -2,14 +2,17 @@
 //!
 //! It is laid out from a preview of the whole run, so that little moves while the user steps through it.
 
+mod annotations;
 mod cards;
 mod decisive;
 mod framing;
+mod leases;
+mod merges;
 mod opening;
 mod question;
 mod quorums;
+mod routine;
 mod shared_axis;
-mod sides;
 mod spacing;
 mod states;
 
@@ -31,10 +34,10 @@ pub(super) use self::opening::{Glide, Shot};
 pub(super) use self::shared_axis::{Run, SharedAxis};
 use self::states::StateHistory;
 use super::scrolling::{self, scrolls};
-use crate::logic::lab::drawing;
 use crate::logic::lab::protocol::{self, projection};
 use crate::logic::lab::rules::panel;
 use crate::logic::lab::scenario::{self, KeyEvent};
+use crate::logic::lab::{drawing, lane_order};
 use crate::logic::queries::cast;
 use crate::presentation::picture::aids;
 use crate::state::lab::protocol::{FilterKey, Projection};
@@ -204,6 +207,17 @@ impl Preview {
         let mut nodes = Vec::from_iter(self.reported_event(model).map(|event| trace.node(event)));
         if protocol::is_at_verdict(model) {
             let all = protocol::properties(model);
+            // The event may be another node's, such as the last reply to the node that the sentence is about.
+            let report =
+                protocol::current(model).and_then(|open| open.report(None, &model.spec(), model.engine()));
+            let in_headline =
+                report.map(|(_, sentence)| cast::named_in(&sentence, trace)).unwrap_or_default();
+            if let Some(&first) = in_headline.first()
+                && protocol::failure(&all).is_none()
+                && nodes.first().is_some_and(|node| !in_headline.contains(node))
+            {
+                nodes = vec![first];
+            }
             let failed = protocol::failure(&all).filter(|it| !it.is_harmless() || nodes.is_empty());
             let named = |it: &Property| [it.nodes.clone(), cast::named_in(&it.detail, trace)].concat();
             for node in failed.map(named).unwrap_or_default() {
@@ -239,10 +253,7 @@ impl Preview {
             view.second = view.second.or(latest.map(|dot| dot.first));
         }
         if view.lanes.is_empty() {
-            view.lanes.extend(NodeId::first(model.trace().nodes()));
-            if !self.keys.is_empty() {
-                sides::keep_together(&self.trace, &mut view.lanes);
-            }
+            view.lanes = lane_order::of(model);
         }
         view.lanes.retain(|node| {
             node.index() < nodes || node.index() < self.trace.nodes() && self.trace.last_of(*node).is_some()
@@ -341,6 +352,7 @@ impl Preview {
             if !view.shows("stamps") {
                 states::tag_readings(model.trace(), &open.lanes, &mut light);
             }
+            self.annotate(model, view, &open.lanes, staging, &mut light);
         }
         self.mark_question(model, &mut light);
         staging.spotlight = Some(light);

@@ -8,7 +8,7 @@ use lightcone_engine::sim::{Act, MessageRef, Position};
 use lightcone_words::say;
 
 use crate::Model;
-use crate::logic::lab::dots;
+use crate::logic::lab::{dots, lane_order};
 use crate::logic::queries::sight::{Eyes, listed_count, listed_events};
 use crate::logic::queries::stamps;
 use crate::logic::queries::words::{self, event_name, event_sentence, message_name, reading};
@@ -63,7 +63,7 @@ pub fn events(model: &Model, first: usize, max: usize) -> Table {
         Selection::Event(event) if eyes.see(model, event) => Some(event),
         Selection::Event(_) | Selection::Nothing | Selection::Message(_) | Selection::Node(_) => None,
     };
-    let dots = dots::of(model);
+    let (dots, lanes) = (dots::of(model), lane_order::of(model));
     let rows = shown.into_iter().map(|event| {
         let trace = model.trace();
         EventRow {
@@ -74,7 +74,7 @@ pub fn events(model: &Model, first: usize, max: usize) -> Table {
                 ViewAs::Node(..) => reading(model, trace.wall(event).0),
             },
             what: event_sentence(model, event),
-            stamp: stamps::stamp_among(model, dots.as_deref(), event),
+            stamp: stamps::stamp_among(model, dots.as_deref(), &lanes, event),
             relation: selected.and_then(|selected| dots::relation(model, dots.as_deref(), event, selected)),
             causes: trace
                 .causes(event)

@@ -118,9 +118,11 @@ fn compact(card: &PlacedCard, shapes: &mut Shapes) {
     if view.state.as_ref().is_none_or(|state| Font::Small.width(state) <= room) {
         shapes.push(state(view, card.point(width - 8.0, y), Anchor::End, room));
     }
-    let pitch = (height - COMPACT_HEAD) / card.rows().len().max(1) as f64;
+    let index_row = card.size.index_row(view.rows.len());
+    let pitch = (height - COMPACT_HEAD - index_row) / card.rows().len().max(1) as f64;
     for (index, row) in card.rows().iter().enumerate() {
-        let y = COMPACT_HEAD - 2.0 + pitch * (index as f64 + 0.5);
+        let shift = if view.log().is_some_and(|(place, _)| place <= index) { index_row } else { 0.0 };
+        let y = COMPACT_HEAD - 2.0 + shift + pitch * (index as f64 + 0.5);
         side_by_side(view, row, card.point(8.0, y), (width - 16.0, pitch), shapes);
     }
 }

@@ -17,6 +17,14 @@ fn message_of(trace: &Trace, event: EventId) -> Option<MessageId> {
     trace.message(event).or_else(|| trace.message(arrival_before(trace, event)?))
 }
 
+/// Returns the message that a node sent at the instant of `event`, if that is its crash.
+fn sent_before_crash(trace: &Trace, event: EventId) -> Option<MessageId> {
+    let earlier = std::iter::successors(trace.previous(event), |event| trace.previous(*event));
+    let mut at_once =
+        earlier.take_while(|it| trace.kind(event) == EventKind::Crash && trace.at(*it) == trace.at(event));
+    trace.message(at_once.find(|it| trace.kind(*it) == EventKind::Send)?)
+}
+
 /// Returns the arrival to which `event` is a reaction, or `event` if it is an arrival itself.
 fn arrival_before(trace: &Trace, event: EventId) -> Option<EventId> {
     let same_turn = std::iter::successors(Some(event), |event| trace.previous(*event));
@@ -100,7 +108,8 @@ pub(super) fn label(
     staging.key_events = keys.iter().rev().map(|key| (key.event, key.label)).collect();
     let events =
         Vec::from_iter(staging.key_events.iter().map(|(event, _)| *event).chain(evidence.iter().copied()));
-    let messages = Vec::from_iter(events.iter().filter_map(|event| message_of(trace, *event)));
+    let message = |event: &EventId| message_of(trace, *event).or_else(|| sent_before_crash(trace, *event));
+    let messages = Vec::from_iter(events.iter().filter_map(message));
     light.named_messages.extend(&messages);
     light.messages.extend(&messages);
     light.events.extend(messages.iter().filter_map(|message| trace.sent(*message)));

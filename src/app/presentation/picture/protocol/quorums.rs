@@ -1,4 +1,5 @@
-//! Marks the replicas that answered the quorum store's latest read and the write before it.
+//! Marks the replicas that answered the quorum store's latest read and the write before it, and explains its
+//! versions.
 
 use lightcone_diagram::Spotlight;
 use lightcone_engine::base::EventId;
@@ -6,6 +7,8 @@ use lightcone_engine::sim::{EventKind, Note, NoteKind, Trace};
 use lightcone_faults::fates;
 use lightcone_words::say;
 
+/// The label of a client's request to store a value.
+const WRITE: &str = "write";
 /// The label of a replica's reply to a query.
 const HAS: &str = "has";
 /// The label of a replica's acknowledgement of a write.
@@ -26,6 +29,20 @@ pub(super) fn label(trace: &Trace, light: &mut Spotlight) {
     }
     for reply in written {
         light.tags.entry(reply).or_insert_with(|| say!("quorum.write").to_owned());
+    }
+}
+
+/// Labels the first write with the origin of its version, if the client took that from its clock instead of asking the
+/// replicas. Does nothing until a replica has acknowledged a write.
+pub(super) fn label_version(trace: &Trace, light: &mut Spotlight) {
+    let Some(write) = trace.notes().find(|it| it.kind == NoteKind::Write) else { return };
+    let is_sent = |it: &EventId| trace.node(*it) == write.node && trace.kind(*it) == EventKind::Send;
+    if let Some(sent) = trace.events().find(is_sent)
+        && trace.label_word(sent) == WRITE
+        && trace.events().any(|it| trace.label_word(it) == KEPT)
+        && let Ok(millis) = u32::try_from(trace.wall(sent).0 / 1_000_000)
+    {
+        light.tags.entry(sent).or_insert_with(|| say!("quorum.version", version = millis.saturating_add(1)));
     }
 }
 
