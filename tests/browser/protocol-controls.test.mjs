@@ -22,8 +22,8 @@ for (const [name, options] of [["laptop", LAPTOP], ["phone", PHONE]]) {
   pageTest(`on a ${name}, a scenario steps through its captions to an amber verdict, and the picture stays in place`, options, async ({ page, expectAccessible }) => {
     await eventually.match(() => details(page), /^A coordinator collects votes/);
     assert.deepEqual(await outOfSight(page, [".stage-headline", ".pane-body", ".scenario-row > button"]), []);
-    const picture = await box(page, ".pane-body");
-    assert.ok(picture.height >= 375, `${picture.height}`);
+    const { height } = await box(page, ".pane-body");
+    assert.ok(height >= 375, `${height}`);
 
     const scenario = button(page, "Coordinator crashes");
     // The rule panel would open on a laptop, and take some of the picture's width.
@@ -32,6 +32,10 @@ for (const [name, options] of [["laptop", LAPTOP], ["phone", PHONE]]) {
       await eventually.equal(() => button(page, "Rule").getAttribute("aria-pressed"), String(isOpen));
     }
     await scenario.click();
+    await eventually.match(() => details(page), /key event 1 of 3/);
+    const picture = await box(page, ".pane-body");
+    // On a phone, the lanes get the space that a scenario's shorter texts leave.
+    assert.equal(Math.round(picture.height - height), name === "phone" ? 28 : 0);
     for (const nth of [1, 2, 3]) {
       await eventually.match(() => details(page), new RegExp(`key event ${nth} of 3`));
       assert.equal(await scenario.getAttribute("aria-current"), "true");

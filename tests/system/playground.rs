@@ -19,6 +19,7 @@ mod flips;
 mod folders;
 mod frames;
 mod gallery;
+mod illustrations;
 mod imports;
 mod lanes;
 mod lesson_programs;

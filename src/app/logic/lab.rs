@@ -16,6 +16,7 @@ pub mod fit;
 pub mod forecast;
 pub mod instrument;
 pub mod kind;
+pub(crate) mod lane_order;
 pub mod loaded;
 pub mod matrix;
 pub mod menu;

@@ -48,6 +48,8 @@ const MAX_DELAYS: usize = 6;
 const MIN_SERIES: usize = 3;
 /// Maximum width of an event label, in pixels.
 const MAX_TAG_WIDTH: f64 = 220.0;
+/// Minimum distance from a dot's centre to the label of its key event, in pixels.
+const MIN_KEY_DISTANCE: f64 = 11.0;
 
 /// The priority of an event label. Earlier variants claim space first.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -137,7 +139,9 @@ pub(crate) fn draw_keys(sheet: &mut PictureBuilder<'_>) {
         } else {
             Text(label, Font::Tag, Tone::Accent)
         };
-        let places = sheet.beside(text, spot.row, spot.at, spot.clear + 3.0);
+        // Beside the ruler, only the smaller distance fits. Without it, the label would cover the dot's messages.
+        let places =
+            [spot.clear + 3.0, MIN_KEY_DISTANCE].map(|it| sheet.beside(text, spot.row, spot.at, it)).concat();
         let tie = LabelAttachment {
             owner: Some(Hit::Event(*event)),
             leader_targets: &[spot.at],

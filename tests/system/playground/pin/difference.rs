@@ -53,7 +53,7 @@ fn setting_first_differs_where_a_step_tests_it() {
     ];
     expect![[r#"
         9.01 s: File receives “write, epoch 1” from Server A, but the test “fencing” passes only below.
-        360 ms: Bob receives “has 1” from Replica 3, but the test “replies < R” passes only above.
+        360 ms: Bob receives “has 0” from Replica 3, but the test “replies < R” passes only above.
         110 ms: Alice receives “ack” from Replica 1, but the test “replies < W” passes only above.
         110 ms: Alice receives “ack” from Replica 1, but tests 1 < 2 above and 1 < 3 below.
         860 ms: Vega timer “timeout” expires, but the test “policy = wait” passes only above.

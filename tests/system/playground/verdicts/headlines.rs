@@ -146,7 +146,7 @@ fn headlines_give_the_reason() {
         ),
         (
             "quorum-store",
-            "two-questions.reads = one; at 1 s partition A, M1, M2; at 2 s write 2 at A; at 3 s read at B",
+            "two-questions.reads = one; protocol.replica-delay = 0 ms; at 1 s partition A, M1, M2; at 2 s write 2 at A; at 3 s read at B",
             "Bob read x=1 after Alice's write of x=2 had completed, because quorums with R + W ≤ 3",
         ),
         (
