@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use super::{Protocol, headings, load, parser};
+use super::headings::{self, Entry};
+use super::{Protocol, load, parser};
 
 const FORMER: &str = include_str!("former_starts.txt");
 
@@ -25,7 +26,10 @@ pub fn load_start(id: &str, version: u32) -> Result<Arc<Protocol>, String> {
 /// Fails like [`load_start`].
 pub fn load_start_from(former: &'static str, id: &str, version: u32) -> Result<Arc<Protocol>, String> {
     let current = load(id)?;
-    if let Some(entry) = headings::entry(former, &format!("{id} {version}")) {
+    if let Some(mut entry) = headings::entry(former, &format!("{id} {version}")) {
+        if entry.value("property").is_empty() {
+            inherit(&mut entry, id);
+        }
         return parser::protocol(current.heading, &entry, None).map(Arc::new);
     }
     match version_after(former, id) {
@@ -34,6 +38,18 @@ pub fn load_start_from(former: &'static str, id: &str, version: u32) -> Result<A
             "{id} has no version {version} in this release, whose newest is {newest}; check the number, or \
              upgrade Lightcone"
         )),
+    }
+}
+
+/// Adds the keys that `former` lacks from the current entry of the protocol `id`, so that its tasks get today's
+/// sentences. The scenarios belong to the current start.
+fn inherit(former: &mut Entry, id: &str) {
+    let Some(current) = headings::entry(headings::FILE, id) else { return };
+    let own = former.lines.len();
+    for line in current.lines.into_iter().take_while(|line| line.1 != "scenario") {
+        if former.lines[..own].iter().all(|it| it.1 != line.1) {
+            former.lines.push(line);
+        }
     }
 }
 
