@@ -6,6 +6,7 @@ mod condition;
 mod loaded;
 mod parser;
 mod path;
+mod procedures;
 mod state;
 mod values;
 
@@ -36,14 +37,15 @@ pub struct Role {
     pub nodes: Vec<&'static str>,
     /// The variables to show before and after a handler.
     pub state: Vec<StateField>,
-    /// The handlers, in the file's order.
+    /// The handlers, procedures and definitions, in the file's order.
     pub handlers: Vec<Handler>,
 }
 
-/// The pseudocode that handles one kind of input.
+/// The pseudocode that handles one kind of input. A procedure or a list of definitions is a handler without an ID.
 #[derive(Debug)]
 pub struct Handler {
-    /// The handler's lines. The first begins with `on`, and has the handler's ID.
+    /// The handler's lines. The first begins with `on`, and has the handler's ID. Each call is followed by a copy of
+    /// the procedure's lines.
     pub lines: Vec<Line>,
     /// The heading for one call, or `None` for "NODE receives MESSAGE".
     pub title: Option<&'static str>,
@@ -52,10 +54,12 @@ pub struct Handler {
 }
 
 /// A line of pseudocode.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Line {
     /// The level of indentation, which is 0 for the line that begins with `on`.
     pub depth: usize,
+    /// The levels by which a procedure's line is nested in its caller, or 0 for a handler's own line.
+    pub call_depth: usize,
     /// The kind of statement.
     pub kind: LineKind,
     /// The pseudocode, including its keyword.
@@ -70,12 +74,17 @@ pub struct Line {
     pub choice: Option<&'static str>,
     /// The settings that the branch needs, each as a dial's name and its possible values.
     pub only: Vec<(&'static str, Vec<&'static str>)>,
+    /// The lines that replace this one in special cases. The first whose case applies is used.
+    pub variants: Vec<Self>,
+    /// The settings and tests under which a variant applies, or `None` if the line is no variant.
+    pub case: Option<&'static str>,
 }
 
 /// The kinds of [`Line`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the variants are the pseudocode's keywords")]
 pub enum LineKind {
+    /// The first line of a handler, a procedure or a list of definitions.
     On,
     If,
     Elif,
@@ -134,7 +143,7 @@ impl Handler {
 
     /// Returns the index of the line that line `index` is nested in.
     pub(super) fn parent(&self, index: usize) -> Option<usize> {
-        self.lines[..index].iter().rposition(|line| line.depth < self.lines[index].depth)
+        self.lines[..index].iter().rposition(|line| line.level() < self.lines[index].level())
     }
 
     /// Returns the index of the `if` or `elif` that line `index` continues.
@@ -143,9 +152,9 @@ impl Handler {
         if !matches!(line.kind, LineKind::Elif | LineKind::Else) {
             return None;
         }
-        let previous = self.lines[..index].iter().rposition(|it| it.depth <= line.depth)?;
+        let previous = self.lines[..index].iter().rposition(|it| it.level() <= line.level())?;
         let is_test = matches!(self.lines[previous].kind, LineKind::If | LineKind::Elif);
-        (is_test && self.lines[previous].depth == line.depth).then_some(previous)
+        (is_test && self.lines[previous].level() == line.level()).then_some(previous)
     }
 }
 
@@ -165,7 +174,22 @@ impl Line {
 
     /// Returns whether the handler ends with this line.
     fn is_final(&self) -> bool {
-        self.action() == "ignore" || self.action().ends_with("return")
+        self.action().ends_with("return")
+    }
+
+    const fn level(&self) -> usize {
+        self.depth + self.call_depth
+    }
+
+    /// Returns the first variant that applies to a call with these `values`, or else the line itself.
+    fn variant(&self, values: &Values<'_>, run: &RunSpec) -> &Self {
+        let holds = |part: &'static str| match part.split_once(" = ") {
+            Some((dial, choices)) if dial.contains('.') => {
+                choices.split(" | ").any(|choice| is_set(run, dial, choice) == Ok(true))
+            }
+            _ => Condition::stated(part).evaluate(values).is_some_and(|it| it.holds),
+        };
+        self.variants.iter().find(|it| it.case.unwrap_or_default().split(" and ").all(holds)).unwrap_or(self)
     }
 
     /// Returns whether the settings of `run` let a node take this branch.
@@ -175,15 +199,20 @@ impl Line {
     pub fn is_possible(&self, run: &RunSpec) -> Result<bool, String> {
         let mut is_possible = true;
         for (name, values) in &self.only {
-            let (owner, dial) = run.find_dial(name).map_err(|bad| bad.0)?;
-            let mut is_set = false;
+            let mut has_any = false;
             for value in values {
-                let mut wanted = Settings::default();
-                read_setting(run, name, value, &mut wanted)?;
-                is_set |= wanted.dial(owner, dial) == run.settings().dial(owner, dial);
+                has_any |= is_set(run, name, value)?;
             }
-            is_possible &= is_set;
+            is_possible &= has_any;
         }
         Ok(is_possible)
     }
+}
+
+/// Returns whether the dial `name` of `run` has this value.
+fn is_set(run: &RunSpec, name: &str, value: &str) -> Result<bool, String> {
+    let (owner, dial) = run.find_dial(name).map_err(|bad| bad.0)?;
+    let mut wanted = Settings::default();
+    read_setting(run, name, value, &mut wanted)?;
+    Ok(wanted.dial(owner, dial) == run.settings().dial(owner, dial))
 }

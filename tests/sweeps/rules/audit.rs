@@ -2,17 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lightcone_app::lab::rules::{Outcome, Replay};
-use lightcone_course::protocols::rules::{LineKind, Path, Role, Rules};
-use lightcone_engine::sim::HandlerRecord;
+use lightcone_app::lab::rules::{Outcome, Replay, ShownLine};
+use lightcone_course::protocols::rules::{Line, Path, Rules};
 
-/// The role, handler and ID of a branch.
-type Branch = (&'static str, &'static str, &'static str);
+use super::effects::Effects;
+use super::names;
+
+/// Identifies a line, and all its copies in callers, by the address of its text and by its case.
+fn key(line: &Line) -> (usize, Option<&'static str>) {
+    (line.text.as_ptr().addr(), line.case)
+}
 
 #[derive(Default)]
 pub(crate) struct Audit {
-    /// The branches that were taken, each with an example of its explanation.
-    pub(crate) reached: BTreeMap<Branch, String>,
+    /// The keys of the lines that ran.
+    reached: BTreeSet<(usize, Option<&'static str>)>,
     /// Each kind of fault, with its first occurrence.
     pub(crate) faults: BTreeMap<String, String>,
 }
@@ -23,80 +27,77 @@ impl Audit {
     }
 
     pub(crate) fn check(&mut self, replay: &Replay, run: &str) {
-        let trace = &replay.trace;
+        let (trace, nodes) = (&replay.trace, replay.run.setup().nodes.len());
         for event in trace.events().filter(|event| replay.explain(*event).is_none()) {
             let (node, kind, label) =
                 (trace.name(trace.node(event)), trace.kind(event), trace.label_word(event));
             self.fault(format!("no rule explains {kind:?} {label:?} at {node}"), run);
         }
+        let mut effects = Effects::of(replay);
         for (index, call) in replay.calls.iter().enumerate() {
             let Some(role) = replay.rules.role_of(trace.name(call.node)) else {
-                assert!(
-                    call.node.index() >= replay.run.setup().nodes.len(),
-                    "{} has no role",
-                    trace.name(call.node)
-                );
+                if call.node.index() < nodes {
+                    self.fault(format!("{} has no role", trace.name(call.node)), run);
+                }
                 continue;
             };
-            let paths = Path::all(role, call, trace);
+            let paths = Path::all(role, call, trace, &replay.run);
             let known = paths.iter().flat_map(|path| &path.visited).flatten().count();
             if known < call.rules.len() {
                 let ids = Vec::from_iter(call.rules.iter().map(|rule| &*rule.id));
                 self.fault(format!("{}: the file lacks some of {ids:?}", role.title), run);
             }
-            let Some(shown) = replay.explain_call(index).filter(|_| !call.is_cut_short) else { continue };
-            let lines = Vec::from_iter(
-                shown.lines.iter().map(|it| format!("  {:?}: {} {:?}", it.outcome, it.line.text, it.test)),
-            );
-            let example = format!(
-                "{} {:?}\n{}\n  {:?}\n  {}",
-                shown.title,
-                shown.fields,
-                lines.join("\n"),
-                shown.state,
-                shown.sentence
-            );
-            let mut faults = Vec::from_iter(paths.iter().flat_map(|path| check_path(path, replay)));
+            if call.is_cut_short {
+                continue;
+            }
+            let Some(shown) = replay.explain_call(index) else { continue };
+            let mut faults = effects.check(role, index, &paths);
+            for path in &paths {
+                faults.extend(check_path(path, replay));
+                faults.extend(names::check_tests(role, path));
+                // The test of a variant may be one that never holds.
+                let has_run = |it: &&ShownLine| {
+                    it.outcome == Outcome::Taken || it.outcome == Outcome::Failed && it.line.case.is_some()
+                };
+                self.reached.extend(path.lines().iter().filter(has_run).map(|it| key(it.line)));
+            }
             if shown.title.contains('{') || shown.sentence.contains('{') {
                 faults.push("a placeholder has no value".to_owned());
             }
             if paths[0].sentence().is_none() {
                 faults.push("no sentence".to_owned());
             }
-            if shown.state.len() < role.state_of(paths[0].handler).count() {
+            if role.state.iter().any(|field| !field.is_rare && field.after(call).is_none()) {
                 faults.push("a `state` line names no field or row".to_owned());
             }
             if paths[0].handler.title.is_none() && call.sender.is_none() {
                 faults.push("the input is no message, so the handler needs a title".to_owned());
             }
-            if is_ignored(&paths[0]) && has_effect(replay, call, index) {
-                faults.push("`ignore` changes or sends something".to_owned());
-            }
             for fault in faults {
+                let (at, ids) = (call.events.start, Vec::from_iter(call.rules.iter().map(|it| &*it.id)));
                 self.fault(
                     format!("{}, {}: {fault}", role.title, paths[0].handler.id()),
-                    &format!("{run}\n{example}"),
+                    &format!("{run}\n  event {at}, {ids:?} {:?}\n  {}", shown.fields, shown.sentence),
                 );
-            }
-            for path in &paths {
-                for id in path.visited.iter().flatten().filter_map(|line| path.handler.lines[*line].id) {
-                    self.reached
-                        .entry((role.title, path.handler.id(), id))
-                        .or_insert_with(|| example.clone());
-                }
             }
         }
     }
 
-    pub(crate) fn unreached(&self, rules: &Rules) -> BTreeSet<Branch> {
-        let of_role = |role: &Role| {
-            let ids = role
-                .handlers
-                .iter()
-                .flat_map(|handler| handler.lines.iter().filter_map(|line| Some((handler.id(), line.id?))));
-            Vec::from_iter(ids.map(|(handler, id)| (role.title, handler, id)))
-        };
-        rules.roles.iter().flat_map(of_role).filter(|branch| !self.reached.contains_key(branch)).collect()
+    /// Describes the lines and variants that never ran.
+    pub(crate) fn unreached(&self, rules: &Rules) -> Vec<String> {
+        let mut unreached = Vec::new();
+        for role in &rules.roles {
+            for handler in role.handlers.iter().filter(|it| !it.lines[0].text.starts_with("definitions")) {
+                let own = handler.lines.iter().filter(|line| line.call_depth == 0);
+                for line in own.flat_map(|line| std::iter::once(line).chain(&line.variants)) {
+                    if !self.reached.contains(&key(line)) {
+                        let case = line.case.map_or_else(String::new, |case| format!(" if {case}"));
+                        unreached.push(format!("{}, {}: `{}`{case}", role.title, handler.id(), line.text));
+                    }
+                }
+            }
+        }
+        unreached
     }
 }
 
@@ -111,6 +112,9 @@ fn check_path(path: &Path<'_>, replay: &Replay) -> Vec<String> {
         let mut fault = |what: &str| faults.push(format!("`{}` {what}", line.text));
         if line.condition.is_some() && shown.outcome != Outcome::Skipped && shown.holds != Some(is_taken) {
             fault(&format!("is {:?}, but its test gives {:?}", shown.outcome, shown.holds));
+        }
+        if is_taken && line.head().ends_with("if never") {
+            fault("is taken");
         }
         if is_taken && !path.reaches(&lines, index) {
             fault("is recorded, but the pseudocode does not reach it");
@@ -128,20 +132,4 @@ fn check_path(path: &Path<'_>, replay: &Replay) -> Vec<String> {
         faults.push("two choices are right".to_owned());
     }
     faults
-}
-
-fn is_ignored(path: &Path<'_>) -> bool {
-    let taken = path.lines().into_iter().filter(|it| it.outcome == Outcome::Taken);
-    let actions =
-        Vec::from_iter(taken.filter(|it| it.line.kind == LineKind::Do || !it.line.action().is_empty()));
-    !actions.is_empty() && actions.iter().all(|it| it.line.action() == "ignore")
-}
-
-/// A local event that only labels the dot, such as "discards reply", is no effect.
-fn has_effect(replay: &Replay, call: &HandlerRecord, index: usize) -> bool {
-    use lightcone_engine::sim::EventKind::{Decide, Send, Write};
-    let previous = replay.calls[..index].iter().rfind(|it| it.node == call.node);
-    let mut events = replay.trace.events().skip(call.events.start).take(call.events.len());
-    events.any(|event| matches!(replay.trace.kind(event), Send | Write | Decide))
-        || previous.is_some_and(|it| it.memory != call.memory)
 }

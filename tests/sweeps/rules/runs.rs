@@ -1,4 +1,5 @@
-//! The runs on which the rules are checked: scenarios, directed runs, and random runs with faults and actions.
+//! The runs on which the rules are checked: scenarios, directed runs, each setting's runs, and random runs with faults
+//! and actions.
 
 use std::sync::Arc;
 
@@ -38,9 +39,8 @@ pub(crate) fn audit(id: &str, rules: &'static Rules, seeds: u64) -> Audit {
     check(protocol.run.spec.clone(), protocol.end(&protocol.run.spec), "the healthy run");
     let file = protocols::catalogue::ENTRIES;
     let entry = file.split("\n[").find(|entry| entry.starts_with(&format!("{id}]"))).unwrap();
-    let directed =
-        std::fs::read_to_string(format!("src/course/protocols/catalogue/{id}/sweep.txt")).unwrap_or_default();
-    let directed = directed.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+    let lines = super::read(id, "sweep.txt").lines().filter(|it| !it.is_empty() && !it.starts_with('#'));
+    let (exceptions, directed): (Vec<_>, Vec<_>) = lines.partition(|it| it.starts_with("except: "));
     for set in directed {
         let text = format!("[{entry}").replace("\nuntil:", &format!("\nset: {set}\nuntil:"));
         let changed = protocols::parse(&text, id, None).unwrap_or_else(|why| panic!("{set}: {why}"));
@@ -53,7 +53,20 @@ pub(crate) fn audit(id: &str, rules: &'static Rules, seeds: u64) -> Audit {
     for seed in 0..seeds {
         random_runs(id, seed, &mut check);
     }
+    let model = visit(&format!("#home/{id}"));
+    for (run, name) in super::settings::runs(&model, &exceptions, seeds / 6) {
+        check(run, super::settings::END, &name);
+    }
     audit
+}
+
+/// Returns a seeded generator of numbers below a bound.
+pub(super) fn generator(seed: u64) -> impl FnMut(usize) -> usize {
+    let mut state = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15);
+    move |bound| {
+        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+        (state >> 33) as usize % bound.max(1)
+    }
 }
 
 pub(crate) fn visit(hash: &str) -> Model {
@@ -65,11 +78,7 @@ pub(crate) fn visit(hash: &str) -> Model {
 
 /// Chooses random settings, turns off a switch in two series of three, and then adds four actions, one at a time.
 fn random_runs(id: &str, seed: u64, check: &mut impl FnMut(RunSpec, TrueTime, &str)) {
-    let mut state = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15);
-    let mut below = |bound: usize| {
-        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-        (state >> 33) as usize % bound.max(1)
-    };
+    let mut below = generator(seed);
     let mut model = visit(&format!("#home/{id}"));
     for setting in settings::offered(&model) {
         model.dispatch(Msg::Dial(setting.name.to_owned(), setting.choices[below(setting.choices.len())].0));

@@ -12,7 +12,8 @@ const OPERATORS: [(&str, &str); 8] =
 /// Comparisons and flags, joined by `and` and `or`. `and` binds more tightly.
 #[derive(Clone, Copy, Debug)]
 pub struct Condition {
-    text: &'static str,
+    /// The test, as the file states it.
+    pub text: &'static str,
     /// Whether numbers are shown with their names, because the pseudocode does not make clear which is which.
     names_values: bool,
 }

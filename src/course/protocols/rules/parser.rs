@@ -1,9 +1,12 @@
 //! Reads a rules file.
 
-use super::{Condition, Handler, Line, LineKind, Role, Rules, StateField};
+use super::{Condition, Handler, Line, LineKind, Role, Rules, StateField, procedures};
 
 /// The greatest number of lines in a handler, so that it fits in the panel.
 const MAX_LINES: usize = 8;
+
+/// The keyword of a list of definitions, which may have any length.
+const DEFINITIONS: &str = "definitions";
 
 /// Parses a rules file.
 ///
@@ -18,6 +21,9 @@ pub fn parse(file: &'static str) -> Result<Rules, String> {
     }
     if rules.roles.is_empty() {
         return Err("the file has no rules; begin it with `role: NAME | NODES`".to_owned());
+    }
+    for role in &mut rules.roles {
+        procedures::expand(role)?;
     }
     Ok(rules)
 }
@@ -34,9 +40,9 @@ fn read_line(rules: &mut Rules, line: &'static str) -> Result<(), String> {
         role.state.push(StateField::parse(value)?);
         return Ok(());
     }
-    if line.starts_with("on ") {
+    if line.starts_with("on ") || line.starts_with("procedure ") || line.starts_with(DEFINITIONS) {
         let first = pseudocode(line)?;
-        if first.id.is_none_or(|id| role.handler(id).is_some()) {
+        if line.starts_with("on ") && first.id.is_none_or(|id| role.handler(id).is_some()) {
             return Err("end the line with an `[ID]` that no other handler of this role has".to_owned());
         }
         role.handlers.push(Handler { lines: vec![first], title: None, shows: None });
@@ -61,28 +67,35 @@ fn pseudocode(line: &'static str) -> Result<Line, String> {
         Some((text, id)) => (text.trim_end(), Some(id)),
         None => (line.trim(), None),
     };
+    statement(text, depth, id)
+}
+
+fn statement(text: &'static str, depth: usize, id: Option<&'static str>) -> Result<Line, String> {
     let (keyword, rest) = text.split_once([' ', ':']).unwrap_or_default();
     let kind = match keyword {
-        "on" if depth == 0 => LineKind::On,
+        _ if depth == 0 => LineKind::On,
         "if" => LineKind::If,
         "elif" => LineKind::Elif,
         "else" => LineKind::Else,
         _ => LineKind::Do,
     };
-    if kind != LineKind::Do && !(id.is_some() && text.contains(':')) {
+    if kind != LineKind::Do && !(text.contains(':') && (id.is_some() || depth == 0)) {
         return Err(format!("write `{keyword} …:`, and end the line with two spaces and an `[ID]`"));
     }
     let condition = match kind {
-        LineKind::If | LineKind::Elif => rest.split(':').next().map(Condition::stated),
-        LineKind::On | LineKind::Else | LineKind::Do => None,
+        LineKind::If | LineKind::Elif if !rest.starts_with("never:") => {
+            rest.split(':').next().map(Condition::stated)
+        }
+        _ => None,
     };
-    Ok(Line { depth, kind, text, id, condition, sentence: None, choice: None, only: Vec::new() })
+    let (sentence, choice, only, variants, case) = Default::default();
+    Ok(Line { depth, call_depth: 0, kind, text, id, condition, sentence, choice, only, variants, case })
 }
 
 fn add_line(handler: &mut Handler, line: Line) -> Result<(), String> {
     let index = handler.lines.len();
-    if index == MAX_LINES {
-        return Err(format!("a handler has at most {MAX_LINES} lines; join two, or split the handler"));
+    if index == MAX_LINES && !handler.lines[0].text.starts_with(DEFINITIONS) {
+        return Err(format!("a handler has at most {MAX_LINES} lines; move some to a procedure"));
     }
     if line.id.is_some() && handler.lines.iter().any(|other| other.id == line.id) {
         return Err("another line of this handler has the same ID; rename one".to_owned());
@@ -100,7 +113,7 @@ fn add_line(handler: &mut Handler, line: Line) -> Result<(), String> {
     Ok(())
 }
 
-/// Reads `title: TEXT` or `KEY ID: VALUE`.
+/// Reads `title: TEXT`, `KEY ID: VALUE` or `KEY ID if CASE: VALUE`.
 fn describe(handler: &mut Handler, text: &'static str) -> Result<(), String> {
     let (head, value) =
         text.split_once(": ").ok_or("write `KEY ID: VALUE`, or indent a line of pseudocode")?;
@@ -108,13 +121,31 @@ fn describe(handler: &mut Handler, text: &'static str) -> Result<(), String> {
         handler.title = Some(value);
         return Ok(());
     }
+    let (head, case) = head.split_once(" if ").map_or((head, None), |(head, case)| (head, Some(case)));
     let (key, id) = head.split_once(' ').unwrap_or((head, ""));
     let line = handler.lines.iter_mut().find(|line| line.id == Some(id));
-    let line =
+    let mut line =
         line.ok_or_else(|| format!("the handler above has no line `[{id}]`; write `KEY ID: VALUE`"))?;
+    if case.is_some() {
+        let index = line.variants.iter().position(|it| it.case == case).unwrap_or(line.variants.len());
+        if index == line.variants.len() {
+            let variant = Line { case, variants: Vec::new(), ..line.clone() };
+            line.variants.push(variant);
+        }
+        line = &mut line.variants[index];
+    } else if !line.variants.is_empty() {
+        return Err("move this line above those with `if`, which start as copies".to_owned());
+    }
     match key {
+        "line" if case.is_some() => {
+            let other = statement(value, line.depth, line.id)?;
+            if other.kind != line.kind {
+                return Err("begin with the keyword of the line that this one replaces".to_owned());
+            }
+            (line.text, line.condition) = (value, other.condition);
+        }
         "says" => line.sentence = Some(value),
-        "choice" => line.choice = Some(value),
+        "choice" if case.is_none() => line.choice = Some(value),
         "test" if line.condition.is_some() => line.condition = Some(Condition::paraphrased(value)),
         "only" => {
             let (dial, values) = value.split_once(" = ").ok_or("write `only ID: DIAL = VALUE | VALUE`")?;
@@ -122,7 +153,7 @@ fn describe(handler: &mut Handler, text: &'static str) -> Result<(), String> {
         }
         _ => {
             return Err(format!(
-                "unknown key {key:?}; use `says`, `choice`, `only`, or `test` for an `if` or `elif`"
+                "unknown key {key:?}; use `says`, `choice`, `only`, `test` for a test, or `line` with a case"
             ));
         }
     }

@@ -3,6 +3,7 @@
 use lightcone_engine::sim::{HandlerRecord, Rule, RuleValue, Trace};
 
 use super::{Handler, Line, LineKind, Role, Values};
+use crate::scenes::RunSpec;
 
 /// What happened at a line of pseudocode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,19 +35,31 @@ pub struct Path<'c> {
     pub handler: &'static Handler,
     /// The line of each of the handler's records, or `None` for an ID that the handler lacks.
     pub visited: Vec<Option<usize>>,
+    /// The handler's lines, each replaced by its variant for this call.
+    variants: Vec<&'static Line>,
     values: Values<'c>,
 }
 
 impl<'c> Path<'c> {
     /// Returns the handlers that `call` ran, in order. There are several if one handler calls another.
-    pub fn all(role: &'static Role, call: &'c HandlerRecord, trace: &'c Trace) -> Vec<Self> {
+    pub fn all(role: &'static Role, call: &'c HandlerRecord, trace: &'c Trace, run: &RunSpec) -> Vec<Self> {
         let (mut paths, mut rest) = (Vec::new(), &call.rules[..]);
         while let Some(handler) = rest.first().and_then(|rule| role.handler(&rule.id)) {
-            let line_of = |rule: &Rule| handler.lines.iter().position(|line| line.id == Some(&*rule.id));
-            let is_other = |rule: &Rule| line_of(rule).is_none() && role.handler(&rule.id).is_some();
+            let line_of = |rule: &Rule, first: usize| {
+                (first..handler.lines.len()).find(|index| handler.lines[*index].id == Some(&*rule.id))
+            };
+            let is_other = |rule: &Rule| line_of(rule, 0).is_none() && role.handler(&rule.id).is_some();
             let (records, later) = rest.split_at(rest.iter().position(is_other).unwrap_or(rest.len()));
             let values = Values { trace, given: given(handler, call), records };
-            paths.push(Self { handler, visited: records.iter().map(line_of).collect(), values });
+            // Each call of a procedure repeats its IDs, so a record belongs to the next copy.
+            let (mut visited, mut furthest) = (Vec::new(), 0);
+            for rule in records {
+                let line = line_of(rule, furthest).or_else(|| line_of(rule, 0));
+                furthest = furthest.max(line.unwrap_or(0));
+                visited.push(line);
+            }
+            let variants = handler.lines.iter().map(|line| line.variant(&values, run)).collect();
+            paths.push(Self { handler, visited, variants, values });
             rest = later;
         }
         paths
@@ -63,11 +76,11 @@ impl<'c> Path<'c> {
     /// Returns the handler's lines, each with its outcome.
     pub fn lines(&self) -> Vec<ShownLine> {
         let mut shown = Vec::new();
-        for (index, line) in self.handler.lines.iter().enumerate() {
+        for (index, &line) in self.variants.iter().enumerate() {
             let is_reached = self.reaches(&shown, index);
             let outcome = match line.kind {
                 _ if self.visited.contains(&Some(index)) => Outcome::Taken,
-                LineKind::Do if is_reached && line.id.is_none() => Outcome::Taken,
+                LineKind::Do | LineKind::On if is_reached => Outcome::Taken,
                 LineKind::If | LineKind::Elif if is_reached => Outcome::Failed,
                 _ => Outcome::Skipped,
             };
@@ -90,13 +103,8 @@ impl<'c> Path<'c> {
 
     /// Returns the sentence of the last branch that has one, with all the values that the handler recorded.
     pub fn sentence(&self) -> Option<String> {
-        let last = self
-            .visited
-            .iter()
-            .flatten()
-            .filter(|index| self.handler.lines[**index].sentence.is_some())
-            .max()?;
-        self.handler.lines[*last].sentence.map(|sentence| self.values.fill(sentence))
+        let last = self.visited.iter().flatten().filter(|it| self.variants[**it].sentence.is_some()).max()?;
+        self.variants[*last].sentence.map(|sentence| self.values.fill(sentence))
     }
 
     /// Returns the index of the first line that was taken and that *Predict* can offer.

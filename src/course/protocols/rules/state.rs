@@ -9,6 +9,8 @@ use serde_json::Value;
 pub struct StateField {
     /// The variable's name in the pseudocode.
     pub name: &'static str,
+    /// Whether the variable is a flag that is omitted unless it is set.
+    pub is_rare: bool,
     source: Source,
 }
 
@@ -44,6 +46,7 @@ impl StateField {
     pub(super) fn parse(text: &'static str) -> Result<Self, String> {
         let (name, source) =
             text.split_once(" = ").ok_or("write `state: NAME = PATH` or `state: NAME = card ROW`")?;
+        let (is_rare, source) = (source.ends_with(" if set"), source.trim_suffix(" if set"));
         let source = match (source.strip_prefix("card "), source.split_once(" as ")) {
             (Some(row), _) => row.strip_suffix(" of peers").map_or(Source::Card(row), Source::Peers),
             (None, None) => Source::Field(source, Format::Plain),
@@ -59,10 +62,11 @@ impl StateField {
                 Source::Field(path, Format::Words(yes, no))
             }
         };
-        Ok(Self { name, source })
+        Ok(Self { name, is_rare, source })
     }
 
-    /// Returns the variable's value after `call`, or `None` if the node has no such field or row.
+    /// Returns the variable's value after `call`, or `None` if the node has no such field or row, or if
+    /// a rare flag is not set.
     pub fn after(&self, call: &HandlerRecord) -> Option<RuleValue> {
         let widget = |label: &str| Some(&call.card.rows.iter().find(|row| row.label == *label)?.widget);
         match self.source {
@@ -76,12 +80,12 @@ impl StateField {
                 let mut value = &call.memory;
                 let mut keys = path.split('.');
                 while let Some(key) = keys.next() {
-                    // `*` pairs each node of a map with the rest of the path in its entry.
+                    // `*` pairs each node of a map with the rest of the path in its entry, if it has that.
                     if let ("*", Value::Object(map)) = (key, value) {
                         let inside = |item| keys.clone().try_fold(item, child).map(|it| of_json(it, format));
                         let entry =
-                            |(node, item): (&String, _)| (node.parse().ok().map(NodeId), inside(item));
-                        return Some(map.iter().map(entry).collect());
+                            |(node, item): (&String, _)| Some((node.parse().ok().map(NodeId), inside(item)?));
+                        return Some(map.iter().filter_map(entry).collect());
                     }
                     // A leading `?` marks a key that a map may lack.
                     if let Some(key) = key.strip_prefix('?') {
@@ -100,7 +104,7 @@ impl StateField {
                         value = child(value, key)?;
                     }
                 }
-                Some(of_json(value, format))
+                (!self.is_rare || *value == true).then(|| of_json(value, format))
             }
         }
     }

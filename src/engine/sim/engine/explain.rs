@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use super::{Engine, NodeCard, Setup};
 use crate::base::{EventId, NodeId};
-use crate::sim::{EventKind, Rule, Tape};
+use crate::sim::context::Command;
+use crate::sim::{EventKind, Rule, Tape, Word};
 
 /// One call of a node's handler.
 #[derive(Clone, Debug)]
@@ -18,6 +19,8 @@ pub struct HandlerRecord {
     pub sender: Option<NodeId>,
     /// The branches taken, in order.
     pub rules: Vec<Rule>,
+    /// The names of the timers that the handler set.
+    pub timers: Vec<Word>,
     /// Whether the node crashed before it had executed all the handler's commands.
     pub is_cut_short: bool,
     /// The program's state afterwards.
@@ -74,6 +77,21 @@ impl Engine {
         }
         let is_cut_short = executed < self.scratch.outbox.commands.len();
         let sender = explainer.sender.take();
-        explainer.calls.push(HandlerRecord { node, events, sender, rules, is_cut_short, memory, card });
+        let mut timers = Vec::new();
+        for command in &self.scratch.outbox.commands[..executed] {
+            if let Command::SetTimer { timer, .. } = command {
+                timers.push(timer.name.clone());
+            }
+        }
+        explainer.calls.push(HandlerRecord {
+            node,
+            events,
+            sender,
+            rules,
+            timers,
+            is_cut_short,
+            memory,
+            card,
+        });
     }
 }

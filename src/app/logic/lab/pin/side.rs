@@ -64,10 +64,13 @@ impl<'a> Side<'a> {
 
     /// Returns the pseudocode that `call` ran, with the outcome of each line.
     fn lines(&self, call: &HandlerRecord) -> Vec<ShownLine> {
-        let role = self.replay.as_ref().and_then(|replay| replay.rules.role_of(self.trace.name(call.node)));
         let mut lines = Vec::new();
-        for path in role.map(|role| Path::all(role, call, self.trace)).unwrap_or_default() {
-            lines.extend(path.lines());
+        if let Some(replay) = &self.replay
+            && let Some(role) = replay.rules.role_of(self.trace.name(call.node))
+        {
+            for path in Path::all(role, call, self.trace, &replay.run) {
+                lines.extend(path.lines());
+            }
         }
         lines
     }
@@ -105,7 +108,7 @@ fn contrast_rules(
     let (pinned, current) = (upper.lines(pinned), lower.lines(current));
     for (one, other) in pinned.iter().zip(&current) {
         let test = one.line.head().trim_prefix("el").trim_prefix("if ");
-        let is_same_line = std::ptr::eq(one.line, other.line);
+        let is_same_line = std::ptr::eq(one.line.text, other.line.text);
         match ((one.outcome, &one.test), (other.outcome, &other.test)) {
             _ if !is_same_line => {}
             (above, below) if above == below => continue,

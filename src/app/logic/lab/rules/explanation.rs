@@ -67,7 +67,7 @@ impl Replay {
     pub fn explain_call(&self, index: usize) -> Option<Explanation> {
         let call = self.calls.get(index)?;
         let role = self.rules.role_of(self.trace.name(call.node))?;
-        let paths = Path::all(role, call, &self.trace);
+        let paths = Path::all(role, call, &self.trace, &self.run);
         let path = paths.first()?;
         let (handler, input) = (path.handler, path.values_at(0));
         let node = self.trace.shown_name(call.node);
