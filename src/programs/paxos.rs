@@ -131,7 +131,10 @@ impl Node for Paxos {
     fn timer(&mut self, name: &str, cx: &mut Net<'_, '_>) {
         match name {
             "retry" | "send" => {
-                rule!(cx, name.to_owned(), ballot = self.disk.ballot);
+                self.record_state(if name == "retry" { "retry" } else { "send" }, cx);
+                if name == "retry" {
+                    rule!(cx, if self.request.is_some() { "resend" } else { "idle" });
+                }
                 self.send_request(cx);
             }
             "careless" => {

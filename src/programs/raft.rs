@@ -375,13 +375,10 @@ impl Actor for Server {
             _ => self.election_timeout(cx),
         };
         (self.term, self.voted_for) = term.unwrap_or((self.term, self.voted_for));
-        rule!(cx, "start", term = self.term, inMemory = self.has_bug(Bug::VolatileLog));
         if let Some(log) = cx.disk(labels::LOG) {
             self.log = log;
-            rule!(cx, "saved", saved = true);
-        } else {
-            rule!(cx, if self.has_bug(Bug::VolatileLog) { "volatile" } else { "empty" }, saved = false);
         }
+        rule!(cx, "start", term = self.term, length = self.last_index(), commitIndex = self.commit_index);
         cx.set_timer(ELECTION, timeout);
     }
 
@@ -404,7 +401,10 @@ impl Actor for Server {
             match message {
                 // The handler for `RequestVote` persists the term together with the vote.
                 Message::RequestVote { .. } => rule!(cx, "newer"),
-                Message::AppendEntries { .. } => self.persist_term(cx),
+                Message::AppendEntries { .. } => {
+                    rule!(cx, "newer");
+                    self.persist_term(cx);
+                }
                 // A follower has no use for a reply.
                 _ => {
                     rule!(cx, "newer");

@@ -423,7 +423,7 @@ impl Member {
             rule!(cx, "corrupted");
         } else {
             let own = own.map(|it| shown_version(it.0));
-            rule!(cx, "write", round, version = shown_version(held.0), x = held.1, ownVersion = own);
+            rule!(cx, "write", round, version = shown_version(held.0), value = held.1, ownVersion = own);
             rule!(cx, if is_stored { "newer" } else { "older" });
         }
     }

@@ -67,7 +67,6 @@ impl Paxos {
         // A reported value may already be chosen, so it takes precedence.
         let (branch, value) = match self.highest {
             Some((_, reported)) => ("adopt", reported),
-            None if careless => ("unsafe", self.wish(cx)),
             None => ("own", self.wish(cx)),
         };
         rule!(cx, branch, value);
@@ -100,13 +99,12 @@ impl Paxos {
             return rule!(cx, "stale");
         }
         self.rival = promised;
+        rule!(cx, "give-up");
         if self.disk.is_hasty {
-            rule!(cx, "at-once");
             self.choose_ballot(cx);
             self.end_ballot(cx);
             self.prepare(cx);
         } else {
-            rule!(cx, "back-off");
             self.end_ballot(cx);
             // A random wait gives the rival time to finish.
             let wait = BACK_OFF_MS + cx.random(BACK_OFF_MS);
@@ -152,13 +150,14 @@ impl Paxos {
         self.members.proposers[self.own_rank(cx)].wish
     }
 
-    /// Records the state that the handlers of all replies test.
-    fn record_state(&self, handler: &'static str, cx: &mut Net<'_, '_>) {
+    /// Records the state that the handlers of replies and timers test.
+    pub(super) fn record_state(&self, handler: &'static str, cx: &mut Net<'_, '_>) {
         rule!(
             cx,
             handler,
             ballot = self.disk.ballot,
             openRequest = self.request.map(Message::name),
+            learned = self.disk.learned,
             majority = self.members.majority(),
             hasty = self.disk.is_hasty
         );

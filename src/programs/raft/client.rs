@@ -119,14 +119,17 @@ impl Actor for Client {
         let open = self.call.map(|_| self.sequence);
         match message {
             Message::Done { sequence, value } => {
-                rule!(cx, "done", request = sequence, x = value, openRequest = open);
+                rule!(cx, "done", request = sequence, value, openRequest = open);
                 let Some(call) = self.call.filter(|_| sequence == self.sequence) else {
                     rule!(cx, "stale");
                     return;
                 };
-                rule!(cx, "finish");
                 cx.cancel_timer(RETRY);
                 let write = self.queue.remove(0);
+                rule!(cx, "finish", isRead = write.is_none(), waiting = self.queue.len());
+                if !self.queue.is_empty() {
+                    rule!(cx, "next");
+                }
                 cx.decide_nth(if write.is_some() { WROTE } else { HAS_READ }, write.unwrap_or(value));
                 let read = write.is_none().then_some(value);
                 cx.answer(call, read);
@@ -169,7 +172,8 @@ impl Actor for Client {
         let number = u32::try_from(order.number).unwrap_or(u32::MAX);
         let value = self.patient.filter(|_| number == 0).unwrap_or(number);
         self.queue.push((order.what == labels::WRITE).then_some(value));
-        rule!(cx, "write", x = value, server = self.leader, openRequest = self.call.map(|_| self.sequence));
+        let handler = if order.what == labels::WRITE { "write" } else { "read" };
+        rule!(cx, handler, value, server = self.leader, openRequest = self.call.map(|_| self.sequence));
         rule!(cx, if self.call.is_some() { "queue" } else { "send" });
         self.begin_next(cx);
     }

@@ -177,8 +177,10 @@ impl Server {
         cx.cancel_timer(ELECTION);
         cx.set_timer(HEARTBEAT, HEARTBEAT_INTERVAL);
         if self.config.no_op {
+            rule!(cx, "no-op", noOp = true);
             self.append(None, None, cx);
         } else {
+            rule!(cx, "announce", noOp = false);
             self.replicate(cx);
         }
     }

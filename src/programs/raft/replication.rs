@@ -44,12 +44,13 @@ impl Server {
             self.ticks = (self.ticks + 1) % (MIN_ELECTION_TIMEOUT.0 / HEARTBEAT_INTERVAL.0);
             if self.ticks == 0 {
                 if !self.is_quorum(|peer| peer.is_active) {
+                    rule!(cx, "cut-off", cutOff = true);
                     return self.become_follower(cx);
                 }
                 self.progress.iter_mut().for_each(|peer| peer.is_active = false);
             }
         }
-        rule!(cx, "beat");
+        rule!(cx, "beat", cutOff = false);
         self.peers().for_each(|peer| self.send_entries(peer, "heartbeat", cx));
         cx.set_timer(HEARTBEAT, HEARTBEAT_INTERVAL);
     }
@@ -116,6 +117,8 @@ impl Server {
         } else if has_new {
             rule!(cx, "append");
             self.overwritten.clear();
+        } else {
+            rule!(cx, "keep");
         }
 
         // 4. Append the entries that are not in the log yet.
@@ -127,9 +130,6 @@ impl Server {
         // 5. Adopt the leader's commit index, but only up to the last entry that this request has verified.
         let verified = leader_commit.min(last_new).min(self.last_index());
         rule!(cx, "entries", newCommit = verified, commitIndex = self.commit_index);
-        if cx.is_explaining() && !has_new && verified > self.commit_index {
-            rule!(cx, "apply");
-        }
         self.commit(verified, cx);
         Some(last_new)
     }
@@ -175,11 +175,15 @@ impl Server {
         } else if index > 0 && index == next_index - 1 {
             // Step back by one. A rejection of any other request is late or a duplicate.
             peer.next_index = index;
-            rule!(cx, "back", prevIndex = next_index - 1);
+            rule!(cx, "back", sentAfter = next_index - 1);
         } else {
-            rule!(cx, "late", prevIndex = next_index - 1, next = next_index);
+            rule!(cx, "late", sentAfter = next_index - 1, next = next_index);
         }
         let is_behind = peer.next_index != next_index && peer.next_index <= last_index;
+        rule!(cx, "appended", lagging = is_behind);
+        if is_success && is_behind {
+            rule!(cx, "more");
+        }
         self.advance_commit_index(is_success, cx);
         self.answer_reads(cx);
         if is_behind {

@@ -24,9 +24,10 @@ impl Server {
         write: Option<u32>,
         cx: &mut Context<'_>,
     ) {
-        rule!(cx, "request", seq = sequence, x = write, role = self.role.name(), knownLeader = self.leader);
+        let handler = if write.is_some() { "request" } else { "read" };
+        rule!(cx, handler, seq = sequence, value = write, role = self.role.name(), knownLeader = self.leader);
         if self.role != Role::Leader {
-            rule!(cx, if self.leader.is_some() { "redirect" } else { "unknown" });
+            rule!(cx, if self.leader.is_some() || write.is_none() { "redirect" } else { "unknown" });
             return cx.reply().send(
                 client,
                 labels::NOT_LEADER,
@@ -35,7 +36,8 @@ impl Server {
         }
         // A retry is appended again, and skipped when it is applied.
         if write.is_some() {
-            rule!(cx, "append", index = self.last_index() + 1);
+            let is_same = |entry: &Entry| entry.session == Some((client, sequence));
+            rule!(cx, "append", index = self.last_index() + 1, isRetry = self.log.iter().any(is_same));
             return self.append(write, Some((client, sequence)), cx);
         }
         let own = &mut self.progress[self.me.index()];
@@ -47,15 +49,20 @@ impl Server {
         self.reads.retain(|earlier| earlier.client != client);
         self.reads.push(read);
         // A leader knows the true commit index only after committing an entry of its own term.
+        rule!(cx, "read", ownLastTerm = self.last_term(), term = self.term);
         if self.last_term() == self.term {
+            rule!(cx, "confirm");
             self.replicate(cx);
         } else {
+            rule!(cx, "no-op");
             self.append(None, None, cx);
         }
     }
 
     /// Handles a scripted command that tells this server to write `value`, bypassing the clients.
     pub(super) fn on_write_command(&mut self, value: u32, cx: &mut Context<'_>) {
+        rule!(cx, "command", role = self.role.name());
+        rule!(cx, if self.role == Role::Leader { "append" } else { "refuse" });
         if self.role != Role::Leader {
             return cx.local(labels::NOT_LEADER);
         }

@@ -22,6 +22,7 @@ impl Server {
                     lastIndex = last_index,
                     candidateLast = last,
                     ownLast = own,
+                    ownLastIndex = own.1,
                     term,
                     role
                 );

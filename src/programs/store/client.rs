@@ -99,6 +99,7 @@ impl QuorumClient {
         match op {
             Op::Write(value) if !self.writes_back => {
                 let millis = u32::try_from(cx.wall().0 / NANOS_PER_MILLI).unwrap_or(0);
+                rule!(cx, "write", clock = millis, lastVersion = self.version);
                 self.store(value, millis, call, cx);
                 rule!(cx, "clock", version = self.version);
             }
