@@ -35,7 +35,10 @@ fn assert_rules_are_true(id: &str) {
 #[test]
 fn rules_of_every_protocol_are_true() {
     let only = std::env::var("LIGHTCONE_PROTOCOL").ok();
-    assert!(only.as_ref().is_none_or(|id| rules::of(id).is_ok()), "there is no protocol {only:?}");
+    assert!(
+        only.as_ref().is_none_or(|id| !read(id, "rules.txt").is_empty()),
+        "there is no protocol {only:?}"
+    );
     // A panic names its thread, and does not hide the failures of the other protocols.
     std::thread::scope(|scope| {
         for (id, _) in catalogue::RULES {

@@ -15,8 +15,8 @@ fn key(line: &Line) -> (usize, Option<&'static str>) {
 
 #[derive(Default)]
 pub(crate) struct Audit {
-    /// The keys of the lines that ran.
-    reached: BTreeSet<(usize, Option<&'static str>)>,
+    /// The keys of the lines of each distinct path.
+    paths: BTreeSet<Vec<(usize, Option<&'static str>)>>,
     /// Each kind of fault, with its first occurrence.
     pub(crate) faults: BTreeMap<String, String>,
 }
@@ -54,12 +54,15 @@ impl Audit {
             let mut faults = effects.check(role, index, &paths);
             for path in &paths {
                 faults.extend(check_path(path, replay));
-                faults.extend(names::check_tests(role, path));
                 // The test of a variant may be one that never holds.
                 let has_run = |it: &&ShownLine| {
                     it.outcome == Outcome::Taken || it.outcome == Outcome::Failed && it.line.case.is_some()
                 };
-                self.reached.extend(path.lines().iter().filter(has_run).map(|it| key(it.line)));
+                let keys = Vec::from_iter(path.lines().iter().filter(has_run).map(|it| key(it.line)));
+                if !self.paths.contains(&keys) {
+                    faults.extend(names::check_tests(role, path));
+                    self.paths.insert(keys);
+                }
             }
             if shown.title.contains('{') || shown.sentence.contains('{') {
                 faults.push("a placeholder has no value".to_owned());
@@ -85,12 +88,12 @@ impl Audit {
 
     /// Describes the lines and variants that never ran.
     pub(crate) fn unreached(&self, rules: &Rules) -> Vec<String> {
-        let mut unreached = Vec::new();
+        let (reached, mut unreached) = (BTreeSet::from_iter(self.paths.iter().flatten()), Vec::new());
         for role in &rules.roles {
             for handler in role.handlers.iter().filter(|it| !it.lines[0].text.starts_with("definitions")) {
                 let own = handler.lines.iter().filter(|line| line.call_depth == 0);
                 for line in own.flat_map(|line| std::iter::once(line).chain(&line.variants)) {
-                    if !self.reached.contains(&key(line)) {
+                    if !reached.contains(&key(line)) {
                         let case = line.case.map_or_else(String::new, |case| format!(" if {case}"));
                         unreached.push(format!("{}, {}: `{}`{case}", role.title, handler.id(), line.text));
                     }

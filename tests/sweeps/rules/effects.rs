@@ -256,8 +256,9 @@ impl Step<'_> {
                 let is_input = handler.fields().chain(handler.sender()).any(|field| field == *value);
                 match input.get(value) {
                     Some(given) if is_input => given.clone(),
-                    _ if names::defined(self.role, handler).contains(value) => return true,
-                    _ => (*value).into(),
+                    _ if self.text(&after) == *value => return true,
+                    // Otherwise the word must be a variable rather than a constant.
+                    _ => return names::defined(self.role, handler).contains(value),
                 }
             }
             _ => return true,

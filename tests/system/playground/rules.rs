@@ -48,6 +48,54 @@ fn state_is_shown_before_and_after_the_handler() {
     assert_eq!(state, [("promised", "1", "1"), ("accepted", "none", "(1, Rome)")]);
 }
 
+/// Explains the first two seconds of Raft with these dials.
+fn raft_with(dials: &[(&str, &str)]) -> Vec<Explanation> {
+    let run = visit("#home/raft").spec().with_dials(dials).unwrap();
+    let mut engine = run.start();
+    while engine.now().0 < 2_000_000_000 && engine.step().is_ok() {}
+    let replay = lab::Replay::of(rules::of("raft").unwrap(), run, engine.trace().clone().into()).unwrap();
+    (0..replay.calls.len()).filter_map(|index| replay.explain_call(index)).collect()
+}
+
+#[test]
+fn sentences_follow_the_settings_under_tools() {
+    let old_commit = [("raft.bug", "old-term-commit"), ("raft.logs", "figure-8"), ("raft.entries", "one")];
+    for (dials, true_part, false_part) in [
+        (&[("raft.bug", "volatile-vote")][..], "remembers no other vote", "has voted for nobody else"),
+        (&old_commit, "does not compare the terms", "from its own term"),
+        (&[("raft.no-op", "off")], "It appends nothing", "appends a no-op"),
+        (&[("raft.logs", "figure-8")], "which ends at index 2", "empty log"),
+    ] {
+        let steps = raft_with(dials);
+        let says = |part: &str| steps.iter().any(|step| step.sentence.contains(part));
+        assert!(says(true_part) && !says(false_part), "{dials:?}");
+    }
+}
+
+#[test]
+fn a_step_includes_the_lines_of_its_procedures_as_the_settings_make_them() {
+    for (bug, expected) in [("none", "to log; save log"), ("volatile-log", "to log, in memory only (bug)")] {
+        let steps = raft_with(&[("raft.bug", bug)]);
+        let step = steps.iter().find(|it| it.branch == Some(("request", "append"))).unwrap();
+        let stores = step.lines.iter().find(|it| it.line.id == Some("store")).unwrap();
+        assert!(stores.outcome == Outcome::Taken && stores.line.text.ends_with(expected), "{stores:?}");
+    }
+}
+
+#[test]
+fn a_proposer_shows_its_open_request_and_only_the_mistakes_that_it_makes() {
+    for (fragment, has_mistake) in [("#home/paxos", false), ("#home/paxos/scenario=promises-ignored", true)] {
+        let all = explanations(&mut visit(fragment));
+        let step = all.iter().rfind(|it| it.branch == Some(("promise", "own"))).unwrap();
+        let request = step.state.iter().find(|it| it.name == "openRequest").unwrap();
+        assert!(
+            request.before.starts_with("Prepare(") && request.after.starts_with("Accept("),
+            "{request:?}"
+        );
+        assert_eq!(step.state.iter().any(|it| it.name == "careless"), has_mistake);
+    }
+}
+
 #[test]
 fn a_crash_has_a_fixed_sentence_and_no_pseudocode() {
     let model = visit("#home/raft/scenario=leader-crashes");
@@ -78,6 +126,9 @@ fn an_invalid_rules_file_is_reported_with_its_line() {
         ("says pong: Replies.", "line 3: the handler above has no line `[pong]`"),
         ("      reply", "line 3: indent each level"),
         ("on Pong:  [ping]", "line 3: end the line with an `[ID]` that no other"),
+        ("  reply  [a]\nline a if ready: else: wait", "line 4: begin with the keyword"),
+        ("says ping if ready: Replies.\nchoice ping: Replies", "line 4: move this line above"),
+        ("  retry()\nprocedure retry():\n  retry()", "`procedure retry():` calls itself"),
         (&"  reply\n".repeat(8), "line 10: a handler has at most 8 lines"),
     ] {
         let error = rules::parse(format!("{start}{rest}").leak()).unwrap_err();
