@@ -20,7 +20,7 @@ const details = (page) => page.locator(".stage-effect").innerText();
 const hasCards = async (page) => (await page.locator(".of-card").count()) > 0;
 
 /**
- * Steps from the first key event of `RAFT` to Orion's vote, whose handler has eight lines and four variables.
+ * Steps from the first key event of `RAFT` to Orion's vote, whose handler has seven lines and four variables.
  *
  * @param {Page | import("playwright-core").Frame} page
  */
@@ -55,7 +55,8 @@ pageTest("a step opens the panel in place of the cards, and a screen reader gets
   await stepToVote(page);
   await settled(page);
   assert.equal(await hasCards(page), false);
-  assert.deepEqual(await outOfSight(page, [".rule-code > li", ".rule-state > div", ".rule-controls > button", ".transport"]), []);
+  assert.deepEqual(await outOfSight(page, [".rule-code:not(.rule-called) > li", ".rule-state > div", ".rule-controls > button", ".transport"]), []);
+  assert.match(await page.locator(".rule-called").innerText(), /^procedure adoptTerm.+save term, votedFor/s);
   assert.deepEqual((await page.locator(".rule-test").allInnerTexts()).slice(0, 2), ["yes: 2 > 1", "no: 2 ≥ 2"]);
   const spoken = await panel(page).ariaSnapshot();
   for (const fact of [/Taken, because 2 > 1: if msgTerm > term/, /Not taken, because 2 ≥ 2: if msgTerm < term/, /Vega becomes Lyra/, /follower unchanged/]) {

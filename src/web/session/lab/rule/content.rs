@@ -118,10 +118,12 @@ fn step(explanation: Option<Explanation>, deciding: Option<usize>) -> (String, V
     }
     let fields =
         Vec::from_iter(step.fields.iter().map(|(name, value)| format!("{name}\u{a0}=\u{a0}{value}")));
+    let (own, called) = code::taken_lines(&step.lines, deciding);
     let parts = [
         (!fields.is_empty()).then(|| el("p").class("rule-input").text(&fields.join(", "))),
-        Some(code::taken_lines(&step.lines, deciding)),
+        Some(own),
         (!step.state.is_empty()).then(|| state::changes(&step.state)),
+        called,
     ];
     (step.title, parts.into_iter().flatten().collect())
 }
