@@ -115,6 +115,7 @@ fn rules_are_translated_except_for_their_pseudocode() {
         for heading in protocols::headings() {
             for role in &rules::of(heading.id).expect(heading.id).roles {
                 let lines = role.handlers.iter().flat_map(|handler| &handler.lines);
+                let lines = lines.flat_map(|line| std::iter::once(line).chain(&line.variants));
                 let of_lines = lines.clone().flat_map(|line| [line.sentence, line.choice]);
                 let titles = role.handlers.iter().map(|handler| handler.title);
                 for text in of_lines.chain(titles).flatten().chain([role.title]) {
