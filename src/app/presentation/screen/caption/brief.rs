@@ -174,7 +174,7 @@ fn name(model: &Model, node: NodeId) -> String {
 fn label(model: &Model, event: EventId, words: usize) -> String {
     let trace = model.trace();
     if let Some(arrived) = Subject::of(model).engine().and_then(|engine| altered(engine, event)) {
-        return gist(&arrived, words);
+        return gist(model, &arrived, words);
     }
     let chip = trace.message(event).and_then(|message| Some(carried(Subject::of(model).engine()?, message)));
     let is_plain = |chip: &String| !chip.is_empty() && gist(model, chip, words) == *chip;
