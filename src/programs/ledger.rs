@@ -221,7 +221,7 @@ impl Station {
 
     fn add(&mut self, total: u32, cx: &mut Context<'_>) {
         self.reports.push(total);
-        rule!(cx, "report", amount = total, reports = self.reports.len(), processes = self.nodes);
+        rule!(cx, "report", amount = total, received = self.reports.len(), processes = self.nodes);
         if self.reports.len() == self.nodes {
             let sum = self.reports.iter().fold(0_u32, |sum, &total| sum.saturating_add(total));
             self.sum = Some(sum);
@@ -232,12 +232,11 @@ impl Station {
         }
     }
 
-    /// Handles a message. `buffered` is the number of later messages that were waiting for it in its channel.
-    fn receive(&mut self, from: NodeId, talk: Talk, buffered: usize, cx: &mut Context<'_>) {
+    fn receive(&mut self, from: NodeId, talk: Talk, cx: &mut Context<'_>) {
         let recorded = self.ledger.written;
         match talk {
             Talk::Pay(amount) => {
-                rule!(cx, "payment", amount, recorded, recording = &self.ledger.open, buffered);
+                rule!(cx, "payment", amount, recorded, recording = &self.ledger.open);
                 if self.ledger.take(from, amount) {
                     rule!(cx, "in-transit");
                     let received = cx.received();
@@ -247,7 +246,7 @@ impl Station {
                 }
             }
             Talk::Marker => {
-                rule!(cx, "marker", recorded, recording = &self.ledger.open, buffered);
+                rule!(cx, "marker", recorded, recording = &self.ledger.open);
                 if recorded.is_none() {
                     rule!(cx, "first", stock = self.ledger.has);
                     self.write_down(cx);
@@ -263,14 +262,9 @@ impl Station {
                     rule!(cx, "repeated");
                 }
                 self.ledger.close(from);
+                self.report(cx);
             }
             Talk::Report(total) => self.add(total, cx),
-        }
-        if buffered > 0 && !matches!(talk, Talk::Report(_)) {
-            rule!(cx, "release");
-        }
-        if talk == Talk::Marker {
-            self.report(cx);
         }
         self.save(cx);
     }
@@ -310,7 +304,7 @@ impl Actor for Station {
     }
 
     fn message(&mut self, from: NodeId, talk: Talk, cx: &mut Context<'_>) {
-        self.receive(from, talk, 0, cx);
+        self.receive(from, talk, cx);
     }
 
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {

@@ -158,7 +158,8 @@ impl Ntp {
 
     fn on_reply(&mut self, t1: Millis, t2: Millis, t3: Millis, cx: &mut Net<'_, '_>) {
         let t4 = cx.wall_ms();
-        rule!(cx, "answer", t1, t2, t3, t4, unanswered = &self.unanswered);
+        let kept = self.samples.iter().take(SAMPLES - 1);
+        rule!(cx, "answer", t1, t2, t3, t4, unanswered = &self.unanswered, leastDelay = kept.map(|it| it.0).min());
         // A duplicate or replayed reply matches no unanswered request.
         if !self.unanswered.remove(&t1) {
             rule!(cx, "bogus");
@@ -177,7 +178,7 @@ impl Ntp {
         self.samples.truncate(SAMPLES);
         let fastest = self.samples.iter().copied().min_by_key(|it| it.0).unwrap_or(sample);
         let (least, estimate) = fastest;
-        rule!(cx, "answer", delay, offset, least, estimate);
+        rule!(cx, "answer", delay, offset, estimate);
         rule!(cx, if fastest == sample { "best" } else { "worse" });
         (self.delay, self.offset) = (Some(least), Some(estimate));
     }

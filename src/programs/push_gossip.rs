@@ -88,7 +88,7 @@ impl Node for Peer {
 
     fn message(&mut self, _from: NodeId, Message::News(version): Message, cx: &mut Net<'_, '_>) {
         let newest = self.disk.news.unwrap_or(0);
-        rule!(cx, "news", version, news = self.disk.news, newest);
+        rule!(cx, "news", version, newest);
         if version > newest {
             rule!(cx, "learn");
             self.disk.news = Some(version);

@@ -250,7 +250,7 @@ impl Actor for Thruster {
     type Message = Command;
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        rule!(cx, "start", deduplicating = self.has_keys());
+        rule!(cx, "start", protected = self.disk_key().is_some());
         rule!(cx, if self.disk_key().is_some() { "recover" } else { "forget" });
         let found = self.disk_key().and_then(|place| cx.disk(place));
         self.log = found.unwrap_or_default();
@@ -289,10 +289,13 @@ impl Actor for Thruster {
             deduplicating = self.has_keys(),
             seenKeys = self.log.keys.iter().copied().collect::<RuleValue>(),
         );
+        if judgement == Judgement::Known {
+            rule!(cx, "repeat");
+        }
         match judgement {
             Judgement::New => self.burn(key, cx),
             Judgement::Known => match self.on_repeat {
-                OnRepeat::Confirm => rule!(cx, "repeat"),
+                OnRepeat::Confirm => {}
                 OnRepeat::Refuse => {
                     return cx.reply().send_nth(
                         from,

@@ -150,7 +150,7 @@ impl Member {
             false => "gap",
         };
         let (next, cause) = (u64::from(self.vector[origin.index()]) + 1, self.missing_cause(broadcast));
-        rule!(cx, branch, order = self.rule.name(), number, next, missingFrom = cause);
+        rule!(cx, branch, number, next, missingFrom = cause);
     }
 
     fn deliver_ready(&mut self, cx: &mut Context<'_>) {
@@ -187,7 +187,8 @@ impl Member {
             message = broadcast.news.item().text,
             origin = broadcast.origin,
             vector = &broadcast.vector[..],
-            logged = !is_new
+            logged = !is_new,
+            order = self.rule.name()
         );
         if is_new {
             if cx.is_explaining() {
@@ -268,7 +269,7 @@ impl Actor for Member {
         if order.what == TARGET {
             self.target = order.number as u32;
             self.announce(News::Target(self.target), cx);
-            rule!(cx, "target", target = self.target, vector = &self.vector[..]);
+            rule!(cx, "target", newTarget = self.target, vector = &self.vector[..]);
             self.update_timer(cx);
         }
     }

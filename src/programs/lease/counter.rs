@@ -70,7 +70,7 @@ impl Lock {
             id,
             holder = self.holder.map(|it| it.0),
             currentToken = self.token,
-            queueLength = self.waiting.len()
+            waiting = self.waiting.len()
         );
     }
 
@@ -92,7 +92,6 @@ impl Lock {
     fn hand_over(&mut self, id: &'static str, cx: &mut Context<'_>) {
         if let Some(&(next, _)) = self.waiting.first() {
             rule!(cx, id, next, newToken = self.token + 1);
-            rule!(cx, "hand-over");
         } else {
             rule!(cx, "free");
         }
@@ -121,7 +120,7 @@ impl Actor for Lock {
         let is_holder = self.holder.is_some_and(|it| it.0 == from);
         match message {
             Message::Acquire(previous, asked) => {
-                rule!(cx, "acquire", lastToken = previous);
+                rule!(cx, "acquire", lastToken = previous, askedAt = asked);
                 self.record("acquire", cx);
                 if is_holder && previous < self.token {
                     rule!(cx, "repeat");
@@ -314,6 +313,21 @@ pub struct Client {
 
 const MILLISECOND: u64 = Duration::millis(1).0;
 
+/// Returns the clock reading at which a lease expires that was requested at the reading `asked`, in milliseconds.
+const fn expiry(asked: u64) -> u64 {
+    asked.saturating_add(LENT.0 / MILLISECOND)
+}
+
+/// Returns the time left of a lease that expires at the clock reading `expires`.
+fn time_left(expires: u64, cx: &Context<'_>) -> Duration {
+    Duration(expires.saturating_mul(MILLISECOND).saturating_sub(cx.monotonic().0)).min(LENT)
+}
+
+/// Returns [`time_left`] in milliseconds, rounded up.
+fn millis_left(expires: u64, cx: &Context<'_>) -> u64 {
+    time_left(expires, cx).0.div_ceil(MILLISECOND)
+}
+
 impl Client {
     /// Creates a client that first requests the lease after `delay`.
     pub fn new(lock: NodeId, storage: NodeId, tokens: Tokens, delay: Duration) -> Self {
@@ -322,15 +336,11 @@ impl Client {
 
     /// Records the entry into the handler `id`, with the variables that the handlers test.
     fn record(&self, id: &'static str, cx: &mut Context<'_>) {
-        rule!(cx, id, phase = self.phase.name(), myToken = self.token, leasePhases = Phase::WITH_LEASE);
+        rule!(cx, id, phase = self.phase.name(), myToken = self.token, leasePhases = Phase::WITH_LEASE, msLeft = millis_left(self.expires, cx));
     }
 
     fn holds_lease(&self) -> bool {
         !matches!(self.phase, Phase::Resting | Phase::Acquiring)
-    }
-
-    fn remaining(&self, cx: &Context<'_>) -> Duration {
-        Duration(self.expires.saturating_mul(MILLISECOND).saturating_sub(cx.monotonic().0)).min(LENT)
     }
 
     /// Enters `phase` and sends its request. Entering the current phase again retransmits the request.
@@ -373,12 +383,12 @@ impl Client {
 
     /// Enters `phase` if the lease is still valid, and otherwise abandons the increment.
     fn continue_with(&mut self, phase: Phase, cx: &mut Context<'_>) {
-        let (left, zero) = (self.remaining(cx), Duration::ZERO);
-        if left == zero {
-            rule!(cx, "expired", timeLeft = left, zero);
+        let left = millis_left(self.expires, cx);
+        if left == 0 {
+            rule!(cx, "expired", msLeft = left);
             return self.release(cx);
         }
-        rule!(cx, "valid", timeLeft = left, zero);
+        rule!(cx, "valid", msLeft = left);
         cx.believe(HOLDS, self.token);
         self.enter(phase, cx);
     }
@@ -395,7 +405,10 @@ impl Actor for Client {
 
     fn message(&mut self, _: NodeId, message: Message, cx: &mut Context<'_>) {
         let (id, token) = match message {
-            Message::Granted(token, _) => ("grant", token),
+            Message::Granted(token, asked) => {
+                rule!(cx, "grant", token, askedAt = asked, msLeft = millis_left(expiry(asked), cx));
+                ("grant", token)
+            }
             Message::Value(token, value) => {
                 rule!(cx, "value", token, value);
                 ("value", token)
@@ -413,9 +426,9 @@ impl Actor for Client {
             (Message::Granted(_, asked), Phase::Acquiring) if token > self.token => {
                 rule!(cx, "accept");
                 self.token = token;
-                self.expires = asked.saturating_add(LENT.0 / MILLISECOND);
+                self.expires = expiry(asked);
                 cx.persist_nth(TOKEN, token, &token);
-                cx.set_timer(LEASE_EXPIRY, self.remaining(cx));
+                cx.set_timer(LEASE_EXPIRY, time_left(self.expires, cx));
                 self.continue_with(Phase::Reading, cx);
             }
             (Message::Value(_, value), Phase::Reading) if token == self.token => {

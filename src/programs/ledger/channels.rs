@@ -35,6 +35,7 @@ fn retry_timer(peer: NodeId) -> TimerId {
 
 impl Channel {
     pub(super) fn send(&mut self, to: NodeId, talk: Talk, cx: &mut Context<'_>) {
+        rule!(cx, "transmit");
         talk.send_as(to, &Packet::Data(self.sent, talk), cx);
         self.unacknowledged.push((self.sent, talk));
         self.sent += 1;
@@ -105,11 +106,9 @@ impl Actor for FifoStation {
                 }
                 let ready = channel.receive(number, talk);
                 let ack = Packet::Ack(channel.delivered);
-                for (index, talk) in ready.iter().enumerate() {
-                    if index > 0 {
-                        rule!(cx, "next");
-                    }
-                    self.0.receive(from, *talk, ready.len() - index - 1, cx);
+                for talk in ready {
+                    self.0.receive(from, talk, cx);
+                    rule!(cx, "handled");
                 }
                 cx.reply().send(from, "ack", &ack);
             }
