@@ -159,7 +159,16 @@ impl Ntp {
     fn on_reply(&mut self, t1: Millis, t2: Millis, t3: Millis, cx: &mut Net<'_, '_>) {
         let t4 = cx.wall_ms();
         let kept = self.samples.iter().take(SAMPLES - 1);
-        rule!(cx, "answer", t1, t2, t3, t4, unanswered = &self.unanswered, leastDelay = kept.map(|it| it.0).min());
+        rule!(
+            cx,
+            "answer",
+            t1,
+            t2,
+            t3,
+            t4,
+            unanswered = &self.unanswered,
+            leastDelay = kept.map(|it| it.0).min()
+        );
         // A duplicate or replayed reply matches no unanswered request.
         if !self.unanswered.remove(&t1) {
             rule!(cx, "bogus");

@@ -336,7 +336,14 @@ impl Client {
 
     /// Records the entry into the handler `id`, with the variables that the handlers test.
     fn record(&self, id: &'static str, cx: &mut Context<'_>) {
-        rule!(cx, id, phase = self.phase.name(), myToken = self.token, leasePhases = Phase::WITH_LEASE, msLeft = millis_left(self.expires, cx));
+        rule!(
+            cx,
+            id,
+            phase = self.phase.name(),
+            myToken = self.token,
+            leasePhases = Phase::WITH_LEASE,
+            msLeft = millis_left(self.expires, cx)
+        );
     }
 
     fn holds_lease(&self) -> bool {
