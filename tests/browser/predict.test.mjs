@@ -78,6 +78,18 @@ pageTest("a clicker reveals the answer and goes back, and a double press skips n
   assert.ok(await question(page).isVisible());
 });
 
+pageTest("the picture marks a question that has the same time as the step before it", LAPTOP, async ({ page }) => {
+  const marker = page.getByText("The current question asks what will happen next");
+  await switchOf(page, "Latency is zero").click();
+  await switchOf(page, "Predict").click();
+  await question(page).waitFor();
+  await button(page, "Step back").click();
+  await marker.waitFor({ state: "detached" });
+  await button(page, "Step").click();
+  await question(page).waitFor();
+  await marker.waitFor({ state: "attached" });
+});
+
 pageTest("a phone shows every choice with the picture and Step, and ignores the second half of a double tap", PHONE, async ({ page }) => {
   await question(page).waitFor();
   await ready(page);

@@ -163,7 +163,9 @@ fn current_run_stays_usable_and_reveals_no_difference_ahead() {
     predict::set(&mut model, true);
     scenario::choose(&mut model, "idempotency-keys").expect("a scenario");
     settle(&mut model);
-    assert!(predict::is_asking(&model) && pin::is_on(&model));
+    assert!(predict::is_asking(&model) && !pin::is_on(&model));
+    predict::set(&mut model, false);
+    assert!(pin::is_on(&model));
 }
 
 #[test]

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use lightcone_app::lab::protocol::edits::{self, Edit, When};
 use lightcone_app::lab::rules::{self, Explanation, Outcome, predict};
-use lightcone_app::lab::{actions, address, dots, effect, fit, protocol, scenario, undo};
-use lightcone_app::picture::PictureCache;
+use lightcone_app::lab::{actions, address, dots, effect, fit, pin, protocol, scenario, undo};
+use lightcone_app::picture::{PictureCache, StackedPictures};
 use lightcone_app::route::Route;
-use lightcone_app::{LessonMsg, Model, Msg, Selection, restore, save, screen};
+use lightcone_app::{CompareTarget, Comparing, LessonMsg, Model, Msg, Selection, restore, save, screen};
 use lightcone_course::{protocols, scenes};
 use lightcone_diagram::shape::Drawing;
 use lightcone_engine::base::{Duration, EventId, TrueTime};
@@ -311,6 +311,57 @@ fn a_changed_run_starts_at_its_first_question_and_undo_returns_to_the_former_one
         model.dispatch(msg);
         assert_eq!(place(&model), first);
     }
+}
+
+#[test]
+fn undo_returns_to_a_question_that_precedes_the_runs_last_action() {
+    let changes: [fn(&mut Model); 3] = [
+        |model| fit::flip(model, "reliable", false),
+        |model| fit::flip(model, "latency", true),
+        |model| model.dispatch(Msg::Assume("secure".to_owned(), false)),
+    ];
+    for change in changes {
+        let mut model = visit("#home/raft/scenario=old-leader/predict");
+        assert!(to_question(&mut model, &Msg::Step));
+        let first = place(&model);
+        assert!(first.0.actions < model.spec().tape.actions().len());
+        change(&mut model);
+        settle(&mut model);
+        undo::undo(&mut model);
+        assert_eq!(place(&model), first);
+    }
+}
+
+#[test]
+fn a_pinned_run_is_hidden_until_the_last_answer() {
+    let shown = |model: &Model| {
+        [pin::is_offered(model), pin::is_on(model), StackedPictures::default().pinned(model).is_some()]
+    };
+    let mut model = visit(COMMIT);
+    model.dispatch(Msg::Compare(Comparing::With(CompareTarget::Current)));
+    predict::set(&mut model, true);
+    assert_eq!(shown(&model), [false; 3]);
+    reveal(&mut model);
+    assert_eq!(shown(&model), [false; 3], "later questions remain");
+    asked(&mut model, &Msg::Step);
+    assert_eq!(shown(&model), [true; 3]);
+}
+
+#[test]
+fn a_duplicate_promise_that_changes_nothing_is_not_asked_about() {
+    let mut model = visit("#home/paxos");
+    let promises = |model: &Model| {
+        let replay = rules::replay(model).expect("a replay");
+        let steps = (0..replay.calls.len()).filter_map(|index| replay.explain_call(index));
+        Vec::from_iter(steps.filter(|step| step.title == "Ann receives Promise"))
+    };
+    let arrival = EventId(promises(&model)[0].events.start as u32);
+    let message = model.trace().message_ref(model.trace().message(arrival).expect("a message"), 0);
+    let offer = edits::of_message(&model, message).into_iter().find(|it| it.label.starts_with("Duplicate"));
+    edits::apply(&mut model, &offer.and_then(|it| it.edit).expect("an offer"));
+    let mut waits = promises(&model);
+    waits.retain(|step| step.branch == Some(("promise", "wait")));
+    assert_eq!(Vec::from_iter(waits.iter().map(|step| step.choices.is_empty())), [false, true]);
 }
 
 #[test]

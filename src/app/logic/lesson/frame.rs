@@ -11,6 +11,7 @@ use lightcone_engine::sim::{Act, Ended, Position, Recording, Trace};
 
 pub(crate) use self::camera::reserved_lanes;
 use super::{Phase, Stop, replay};
+use crate::state::lab::undo::Detour;
 use crate::state::lesson::kind::ByHand;
 use crate::state::lesson::plan::{Plan, Playing};
 use crate::state::session::{self, after_turn};
@@ -57,6 +58,9 @@ impl Model {
                 && (has_moves || actions.iter().any(|action| matches!(action.act, Act::Idle(_))));
         let end = actions.last().map(|last| Position { turn: last.after_turn, actions: actions.len() });
         if let Some(end) = end.filter(|end| must_keep && self.position() < *end) {
+            if self.features().is_previewed {
+                self.undo.detour = Some(Detour { from: self.position(), instant: self.shown_now(), to: end });
+            }
             self.seek(end);
         }
     }

@@ -24,6 +24,17 @@ pub(crate) struct UndoStack {
     pub(crate) is_dragging: bool,
     /// Whether the newest entry also covers an adjustment that follows.
     pub(crate) is_open: bool,
+    /// The move that has prepared the next change, if there was one. *Undo* reverts it together with the change.
+    pub(crate) detour: Option<Detour>,
+}
+
+/// A move to a protocol's last action, without which a change would drop the later actions.
+pub(crate) struct Detour {
+    /// The position at which the user made the change.
+    pub(crate) from: Position,
+    /// The displayed time at that position.
+    pub(crate) instant: TrueTime,
+    pub(crate) to: Position,
 }
 
 /// The run and its position before a change.

@@ -254,6 +254,8 @@ impl Diagram {
             let asked = (
                 model.open_question().is_some(),
                 model.is_asking(),
+                // A question of *Predict* may have the same position and time as the step before it.
+                lightcone_app::lab::rules::predict::is_asking(model),
                 model.lesson_overlays(),
                 model.guide().step,
                 model.guide().frame,

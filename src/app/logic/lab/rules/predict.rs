@@ -23,7 +23,7 @@ pub struct Prompt {
     pub input: String,
     /// The input's fields, by their names in the pseudocode.
     pub fields: Vec<(&'static str, String)>,
-    /// The node's variables before the step.
+    /// The node's variables before the step, and any other values that decide the answer.
     pub state: Vec<(&'static str, String)>,
     /// Whether the node restarts, so that `state` is from before its crash.
     pub is_restart: bool,
@@ -196,7 +196,7 @@ pub fn prompt(model: &Model) -> Option<Prompt> {
     Some(Prompt {
         input: step.title,
         fields: step.fields,
-        state: step.state.into_iter().map(|it| (it.name, it.before)).collect(),
+        state: step.state.into_iter().map(|it| (it.name, it.before)).chain(step.given).collect(),
         is_restart: protocol::whole_trace(model)?.kind(event) == EventKind::Restart,
         choices: step.choices.iter().map(|it| it.text).collect(),
         lines: step.lines.iter().map(|it| it.line).collect(),
