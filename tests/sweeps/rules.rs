@@ -5,6 +5,7 @@
 mod audit;
 mod effects;
 mod names;
+mod questions;
 mod runs;
 mod settings;
 mod statements;

@@ -2,6 +2,7 @@
 //!
 //! Each protocol has a `rules.txt` in its folder, whose format `docs/development/protocol.md` describes.
 
+mod choices;
 mod condition;
 mod loaded;
 mod parser;
@@ -51,6 +52,8 @@ pub struct Handler {
     pub title: Option<&'static str>,
     /// The names of the role's variables to show, or `None` for all of them.
     pub shows: Option<Vec<&'static str>>,
+    /// The further variables and recorded values that a question of *Predict* shows.
+    pub given: Vec<&'static str>,
 }
 
 /// A line of pseudocode.

@@ -7,6 +7,7 @@ use lightcone_course::protocols::rules::{Line, Path, Rules};
 
 use super::effects::Effects;
 use super::names;
+use super::questions::Questions;
 
 /// Identifies a line, and all its copies in callers, by the address of its text and by its case.
 fn key(line: &Line) -> (usize, Option<&'static str>) {
@@ -17,6 +18,7 @@ fn key(line: &Line) -> (usize, Option<&'static str>) {
 pub(crate) struct Audit {
     /// The keys of the lines that ran.
     reached: BTreeSet<(usize, Option<&'static str>)>,
+    questions: Questions,
     /// Each kind of fault, with its first occurrence.
     pub(crate) faults: BTreeMap<String, String>,
 }
@@ -72,6 +74,9 @@ impl Audit {
             }
             if paths[0].handler.title.is_none() && call.sender.is_none() {
                 faults.push("the input is no message, so the handler needs a title".to_owned());
+            }
+            for (fault, question) in self.questions.check(&shown, paths[0].handler, call) {
+                self.fault(format!("{}: {fault}", paths[0].handler.id()), &format!("{run}\n  {question}"));
             }
             for fault in faults {
                 let (at, ids) = (call.events.start, Vec::from_iter(call.rules.iter().map(|it| &*it.id)));

@@ -22,12 +22,17 @@ use crate::{Model, Panel, View, ViewAs};
 
 /// Returns whether the run on screen can be pinned. A diagram that runs downwards has no space above it.
 pub fn is_offered(model: &Model) -> bool {
-    model.features().has_address && !model.is_guided() && !model.view.look.is_vertical
+    model.features().has_address && !model.is_guided() && !model.view.look.is_vertical && !is_withheld(model)
 }
 
-/// Returns whether a run is pinned.
+/// Returns whether a pinned run is on screen.
 pub fn is_on(model: &Model) -> bool {
-    model.pinned().is_some()
+    model.pinned().is_some() && !is_withheld(model)
+}
+
+/// Returns whether *Predict* has a question left, which a pinned run could answer.
+fn is_withheld(model: &Model) -> bool {
+    super::rules::predict::next(model).is_some()
 }
 
 /// Returns whether the current run is the pinned one.
@@ -128,6 +133,9 @@ impl PinnedRun {
     /// that run.
     pub fn of(model: &Model, cached: Option<Self>) -> Option<Self> {
         let spec = model.pinned()?;
+        if is_withheld(model) {
+            return None;
+        }
         let mut pinned =
             cached.filter(|it| Arc::ptr_eq(&it.spec, spec)).or_else(|| Self::start(model, spec))?;
         pinned.copy_view(model);

@@ -1,5 +1,6 @@
 //! The rule behind each step of the open protocol's run.
 
+mod choices;
 pub mod defence;
 mod explanation;
 pub mod panel;
@@ -11,7 +12,8 @@ use lightcone_course::protocols::rules::{self, Rules};
 pub use lightcone_course::protocols::rules::{Outcome, ShownLine};
 use lightcone_engine::base::EventId;
 
-pub use self::explanation::{Choice, Explanation, StateChange};
+pub use self::choices::Choice;
+pub use self::explanation::{Explanation, StateChange};
 use super::protocol;
 use crate::Model;
 pub use crate::state::lab::replay::Replay;

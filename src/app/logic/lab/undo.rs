@@ -44,6 +44,12 @@ impl Model {
             ChangeKind::Adjustment if stack.is_open => stack.entries.pop(),
             _ => UndoEntry::of(self, kind),
         };
+        if let Some(detour) = stack.detour.take()
+            && let Some(entry) = &mut earlier
+            && entry.position == detour.to
+        {
+            (entry.position, entry.instant) = (detour.from, Some(detour.instant));
+        }
         let title = self.page.title.clone();
         let result = change(self);
         if let Some(entry) = &mut earlier

@@ -45,10 +45,14 @@ fn read_line(rules: &mut Rules, line: &'static str) -> Result<(), String> {
         if line.starts_with("on ") && first.id.is_none_or(|id| role.handler(id).is_some()) {
             return Err("end the line with an `[ID]` that no other handler of this role has".to_owned());
         }
-        role.handlers.push(Handler { lines: vec![first], title: None, shows: None });
+        role.handlers.push(Handler { lines: vec![first], title: None, shows: None, given: Vec::new() });
         return Ok(());
     }
     let handler = role.handlers.last_mut().ok_or("move this line below a line that begins with `on`")?;
+    if let Some(names) = line.strip_prefix("given: ") {
+        handler.given.extend(names.split(", "));
+        return Ok(());
+    }
     if let Some(names) = line.strip_prefix("shows: ") {
         let names = Vec::from_iter(names.split(", "));
         if let Some(name) = names.iter().find(|name| role.state.iter().all(|field| field.name != **name)) {

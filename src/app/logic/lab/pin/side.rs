@@ -62,17 +62,11 @@ impl<'a> Side<'a> {
         replay.calls.get(replay.call_of(event)?)
     }
 
-    /// Returns the pseudocode that `call` ran, with the outcome of each line.
+    /// Returns the pseudocode that the rule panel shows for `call`, with the outcome of each line.
     fn lines(&self, call: &HandlerRecord) -> Vec<ShownLine> {
-        let mut lines = Vec::new();
-        if let Some(replay) = &self.replay
-            && let Some(role) = replay.rules.role_of(self.trace.name(call.node))
-        {
-            for path in Path::all(role, call, self.trace, &replay.run) {
-                lines.extend(path.lines());
-            }
-        }
-        lines
+        let Some(replay) = &self.replay else { return Vec::new() };
+        let Some(role) = replay.rules.role_of(self.trace.name(call.node)) else { return Vec::new() };
+        Path::all(role, call, self.trace, &replay.run).first().map_or_else(Vec::new, Path::lines)
     }
 }
 

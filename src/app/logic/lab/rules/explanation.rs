@@ -5,9 +5,9 @@ use std::ops::Range;
 use lightcone_course::protocols::rules::{self, Handler, Path, Role, ShownLine};
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{EventKind, HandlerRecord};
-use lightcone_words::{say, translate};
+use lightcone_words::say;
 
-use super::Replay;
+use super::{Choice, Replay};
 
 /// The reason for one step of a node. A step that runs no handler has only a title and a sentence.
 #[derive(Clone, Debug)]
@@ -28,7 +28,9 @@ pub struct Explanation {
     pub sentence: String,
     /// The IDs of the handler and of the branch that is the right choice, if there is one.
     pub branch: Option<(&'static str, &'static str)>,
-    /// The branches that *Predict* offers, in the handler's order. Empty if the branch taken cannot be offered.
+    /// The further values that *Predict* shows, because they decide the branch.
+    pub given: Vec<(&'static str, String)>,
+    /// The branches that *Predict* offers, in the handler's order. Empty if the step makes no fair question.
     pub choices: Vec<Choice>,
 }
 
@@ -41,17 +43,6 @@ pub struct StateChange {
     pub before: String,
     /// The value after the step.
     pub after: String,
-}
-
-/// A branch that the learner can predict.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Choice {
-    /// The translated text.
-    pub text: &'static str,
-    /// Whether the node takes this branch.
-    pub is_right: bool,
-    /// The index in [`Explanation::lines`] of the line whose test ruled this branch out, or in.
-    pub deciding_line: usize,
 }
 
 impl Replay {
@@ -83,27 +74,13 @@ impl Replay {
         }
         let lines = path.lines();
         let answer = path.answer().filter(|_| !call.is_cut_short);
-        let choices = answer.map_or_else(Vec::new, |answer| self.choices(path, &lines, answer));
         let branch = answer.and_then(|answer| handler.lines[answer].id).map(|id| (handler.id(), id));
         let (events, state) = (call.events.clone(), self.state(role, handler, index));
-        Some(Explanation { node: call.node, events, title, fields, lines, state, sentence, branch, choices })
-    }
-
-    fn choices(&self, path: &Path<'_>, lines: &[ShownLine], answer: usize) -> Vec<Choice> {
-        let mut choices = Vec::new();
-        for (index, line) in path.handler.lines.iter().enumerate() {
-            let is_right = index == answer;
-            if let Some(text) = line.choice
-                && (is_right || line.is_possible(&self.run) == Ok(true))
-            {
-                choices.push(Choice {
-                    text: translate(text),
-                    is_right,
-                    deciding_line: path.deciding_line(lines, index),
-                });
-            }
-        }
-        choices
+        let (node, given, choices) = (call.node, Vec::new(), Vec::new());
+        let mut step =
+            Explanation { node, events, title, fields, lines, state, sentence, branch, given, choices };
+        self.add_choices(&mut step, role, path, index);
+        Some(step)
     }
 
     fn state(&self, role: &Role, handler: &Handler, index: usize) -> Vec<StateChange> {
@@ -138,7 +115,7 @@ impl Replay {
             _ => return None,
         };
         let events = event.index()..event.index() + 1;
-        let (fields, lines, state, choices) = Default::default();
-        Some(Explanation { node: id, events, title, fields, lines, state, sentence, branch: None, choices })
+        let (fields, lines, state, branch, given, choices) = Default::default();
+        Some(Explanation { node: id, events, title, fields, lines, state, sentence, branch, given, choices })
     }
 }
