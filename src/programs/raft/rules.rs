@@ -34,7 +34,8 @@ impl Server {
                     msgTerm = t,
                     granted,
                     term,
-                    role
+                    role,
+                    majority = self.quorum()
                 );
             }
             Message::AppendEntries {
