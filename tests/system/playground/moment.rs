@@ -54,9 +54,13 @@ fn shows_state_of(stage: &Stage, engine: &Engine) -> bool {
     let expected = engine.cards(engine.now());
     stage.cards.iter().all(|card| {
         let own = &expected[card.view.node.index()].rows;
-        card.view.rows.iter().all(|row| {
-            matches!(row.widget, Widget::Clock(_) | Widget::Timer(_))
-                || own.iter().any(|it| it.widget == row.widget)
+        card.view.rows.iter().all(|row| match &row.widget {
+            Widget::Clock(_) | Widget::Timer(_) => true,
+            // A lease's picture chooses its own colours.
+            Widget::Value(item) => {
+                own.iter().any(|it| matches!(&it.widget, Widget::Value(other) if other.text == item.text))
+            }
+            widget => own.iter().any(|it| it.widget == *widget),
         })
     })
 }
