@@ -202,7 +202,7 @@ pub fn headline_event(model: &Model) -> Option<EventId> {
     if let Some(swap) = run.swaps().first().filter(|_| run.missing().is_empty()) {
         return Some(swap.event);
     }
-    match sentences(model).first()?.subject {
+    match (super::loaded::EFFECTS.get().ok()?.of_drawing)(model).first()?.subject {
         Selection::Event(event) => Some(event),
         Selection::Message(message) => run.trace.sent(message),
         Selection::Nothing | Selection::Node(_) => None,

@@ -4,19 +4,20 @@
 use lightcone_engine::base::{EventId, MessageId};
 use lightcone_engine::late;
 
-use super::effect;
 use super::rules::predict::questions;
 use super::rules::{self, Explanation};
+use super::{drawing, effect};
 use crate::Model;
 use crate::logic::lesson::protocol_task;
 use crate::state::lab::predict::Question;
 
-/// The functions of [`effect`] that a protocol's caption and picture use.
+/// The functions that describe the effect of a change, for a run's caption and picture.
 #[derive(Clone, Copy)]
 pub(super) struct Effects {
     pub sentence: fn(&Model) -> Option<String>,
     pub note: fn(&Model) -> Option<&'static str>,
     pub named_message: fn(&Model) -> Option<MessageId>,
+    pub of_drawing: fn(&Model) -> Vec<drawing::Sentence>,
 }
 
 /// The functions that read the explaining replay.
@@ -27,8 +28,12 @@ pub(super) struct Explainer {
 }
 
 late! {
-    pub(super) const EFFECTS: Late<Effects> =
-        Effects { sentence: effect::sentence, note: effect::note, named_message: effect::named_message };
+    pub(super) const EFFECTS: Late<Effects> = Effects {
+        sentence: effect::sentence,
+        note: effect::note,
+        named_message: effect::named_message,
+        of_drawing: drawing::sentences,
+    };
     pub fn provide_effects;
 
     pub(super) const EXPLAINER: Late<Explainer> =
