@@ -285,7 +285,7 @@ mod tests {
         );
         assert_eq!(
             names(Selection::CI.parts()),
-            "format, javascript, xtask, clippy, slow-tests, doc-tests, sweeps, wasm, trunk, screens, lessons, panels"
+            "format, javascript, xtask, clippy, peers, slow-tests, doc-tests, sweeps, wasm, trunk, screens, lessons, panels"
         );
         assert_eq!(chosen(&["--all"]), Ok((TestScope::Whole(Size::All), names(PARTS.iter()))));
     }
