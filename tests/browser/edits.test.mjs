@@ -43,6 +43,8 @@ pageTest("a dot offers a crash and a clock change, and a repair has a button onl
 
   await button(page, "Reset").click();
   await settled(page);
+  // An earlier click here would count as the second half of a double tap.
+  await page.waitForTimeout(700);
   await page.mouse.click(...dot);
   await item(page, "Set clock…").click();
   await eventually.equal(() => page.getByRole("combobox", { name: "From" }).inputValue(), "this event");

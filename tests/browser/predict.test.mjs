@@ -80,8 +80,8 @@ pageTest("a clicker reveals the answer and goes back, and a double press skips n
 
 pageTest("the picture marks a question that has the same time as the step before it", LAPTOP, async ({ page }) => {
   const marker = page.getByText("The current question asks what will happen next");
-  await switchOf(page, "Latency is zero").click();
   await switchOf(page, "Predict").click();
+  await switchOf(page, "Latency is zero").click();
   await question(page).waitFor();
   await button(page, "Step back").click();
   await marker.waitFor({ state: "detached" });
