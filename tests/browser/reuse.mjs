@@ -129,13 +129,16 @@ async function hold(addresses) {
   for (const address of addresses) held[address] ??= await WebAssembly.compileStreaming(fetch(address));
 }
 
-/** Runs in the page. Clears the storage, and returns whether the unloaded pages have released their locks. */
+/** Runs in the page. Clears the storage once the unloaded pages have released their locks, and returns whether they did. */
 async function clear() {
   window.name = "";
-  sessionStorage.clear();
-  localStorage.clear();
   for (let tries = 0; tries < 50; tries += 1) {
-    if ((await navigator.locks.query()).held.length === 0) return true;
+    if ((await navigator.locks.query()).held.length === 0) {
+      // Until then, a page may still save its session.
+      sessionStorage.clear();
+      localStorage.clear();
+      return true;
+    }
     await new Promise((later) => setTimeout(later, 20));
   }
   return false;
