@@ -308,10 +308,13 @@ impl Model {
     pub(crate) fn play_on(&mut self, from: TrueTime) {
         self.lesson.play();
         // A table of search results hides the run, so there is nothing to watch.
-        match self.lesson.target().filter(|_| queries::search_board(self).is_empty()) {
-            Some(target) => frame::play_whole(self, from, target, REVEAL_DURATION),
+        if let Some(target) = self.lesson.target()
+            && queries::search_board(self).is_empty()
+        {
+            frame::play_whole(self, from, target, REVEAL_DURATION);
+        } else {
             // Built-in lessons always reach their stopping point, but a third-party lesson may not.
-            None => self.arrive_at_answer(),
+            self.arrive_at_answer();
         }
     }
 

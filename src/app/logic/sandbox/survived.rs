@@ -46,7 +46,9 @@ pub(crate) fn replaced(model: &Model) -> Option<(&RunSpec, Position, &View)> {
 
 /// Returns the caption for the end of a run whose faults the program survived.
 pub(crate) fn caption(model: &Model) -> Option<Caption> {
-    replaced(model).filter(|_| model.view.selection == Selection::Nothing && has_held(model))?;
+    if replaced(model).is_none() || model.view.selection != Selection::Nothing || !has_held(model) {
+        return None;
+    }
     Some(Caption { text: say!("stormy.search", faults = faults(model.trace())?), is_failure: false })
 }
 

@@ -147,7 +147,10 @@ impl Model {
         let (idle, mut lanes) = (&self.guide().camera.idle, self.all_lanes());
         let is_own = self.is_step_pictured() && self.present_run().is_some() && self.instrument().is_none();
         let count = lanes.len();
-        if let Some(frame) = self.guide().frame.filter(|_| is_own && aids::twins(self).is_none()) {
+        if let Some(frame) = self.guide().frame
+            && is_own
+            && aids::twins(self).is_none()
+        {
             lanes.retain(|node| {
                 !idle.contains(node) || is_busy(self.trace(), *node, frame, self.hidden_labels())
             });

@@ -33,9 +33,10 @@ pub fn flips(model: &Model) -> Vec<FlipRow> {
     // While a question is open, a switch would reveal the answer.
     let asks = model.guide().phase != Phase::Answered
         && model.guide().present().is_some_and(|step| !step.text.choices.is_empty());
-    let Some(shown) = model.present_run().filter(|_| !asks && !model.guide().is_ending()) else {
+    let Some(shown) = model.present_run() else { return Vec::new() };
+    if asks || model.guide().is_ending() {
         return Vec::new();
-    };
+    }
     if shown.controls.flips.is_empty() {
         return Vec::new();
     }
@@ -165,8 +166,10 @@ pub fn abilities(model: &Model) -> Vec<(&'static str, &'static Scene, Way)> {
         .iter()
         .any(|part| part.recap() == Some(syllabus::Recap::ENDING) && part.has_recap());
     let row = |outcome: &LearningOutcome| {
-        let scene =
-            scenes::find(outcome.lesson).filter(|_| has_test || course.find(outcome.lesson).is_some())?;
+        if !has_test && course.find(outcome.lesson).is_none() {
+            return None;
+        }
+        let scene = scenes::find(outcome.lesson)?;
         Some((translate(outcome.says), scene, model.guide().progress.counted_way(scene.id)))
     };
     OUTCOMES.iter().filter_map(row).collect()

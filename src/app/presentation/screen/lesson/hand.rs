@@ -17,8 +17,10 @@ pub fn server_actions(model: &Model, node: NodeId) -> Vec<HandButton> {
 
 /// Returns the label of each enabled button that is drawn on a node.
 pub(crate) fn node_taps(model: &Model) -> Vec<(NodeId, String)> {
-    let nodes = NodeId::first(model.engine().setup().nodes.len()).filter(|_| has_node_buttons(model));
-    nodes
+    if !has_node_buttons(model) {
+        return Vec::new();
+    }
+    NodeId::first(model.engine().setup().nodes.len())
         .filter_map(|node| Some((node, node_button(model, node).filter(|button| button.msg.is_some())?.text)))
         .collect()
 }
@@ -40,7 +42,10 @@ pub fn hand_links(model: &Model, one_way: bool) -> Vec<HandButton> {
     let nodes = || NodeId::first(model.engine().setup().nodes.len());
     let msg = nodes().any(|from| nodes().any(|to| is_cut(from, to))).then(|| links(&[], &[], false, false));
     let heal = HandButton { text: say!("hand.heal-all").to_owned(), msg, is_cut: None };
-    neighbours(model, node).filter(|_| acted_on(model).is_some()).map(button).chain([heal]).collect()
+    if acted_on(model).is_none() {
+        return vec![heal];
+    }
+    neighbours(model, node).map(button).chain([heal]).collect()
 }
 
 /// Returns the main buttons of the cluster playground. The first three write to, crash and isolate the

@@ -15,7 +15,10 @@ impl ByHand {
     /// the learner has made the right tap.
     pub(super) fn goal_of_one_tap(&self, model: &Model) -> Option<ShownRun> {
         let is_open = self.is_goal && model.is_asking() && self.state().goal.is_none();
-        let shown = model.present_run().filter(|_| is_open && hand_actions::has_node_buttons(model))?;
+        let shown = model.present_run()?;
+        if !is_open || !hand_actions::has_node_buttons(model) {
+            return None;
+        }
         let moves = model
             .pictured_task()
             .solving_actions(shown)
