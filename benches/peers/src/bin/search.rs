@@ -4,6 +4,8 @@
 //! Both search breadth-first on one thread, and store a 64-bit digest and the path for each state. See
 //! `docs/development/performance.md` for the results.
 
+#![expect(clippy::disallowed_types, reason = "a benchmark measures real time")]
+
 use std::time::Instant;
 
 use lightcone_course::explore::search::{Outcome, Search, System};
