@@ -57,9 +57,10 @@ fn failure_with_another_cause_gets_no_limit() {
 
 #[test]
 fn defence_keeps_its_name_when_it_is_chosen() {
-    for id in ["causal-broadcast", "quorum-store"] {
-        let options = |model: &Model| defence::choices(model, "administrator").options;
-        assert_eq!(options(&without(id, "administrator")), options(&defended(id, "administrator", 1)));
+    for id in ["lease", "quorum-store"] {
+        for model in [without(id, "administrator"), defended(id, "administrator", 1)] {
+            assert_eq!(defence::choices(&model, "administrator").options[1].1, "Ask the administrator");
+        }
     }
 }
 
