@@ -16,7 +16,7 @@ pub(super) type EventKey = (EventKind, u32, Option<u32>, Option<(NodeId, NodeId,
 /// Events of one node, each with its matching key and its time, which is zero if times are ignored.
 pub(super) type KeyedEvents = Vec<(EventKey, TrueTime, EventId)>;
 
-/// What tells repetitions of an action apart, besides their order.
+/// The attribute that distinguishes repetitions of an action, besides their order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Matching {
     /// The sequence number of the event's message, if it has one.

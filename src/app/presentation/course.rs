@@ -1,4 +1,4 @@
-//! What is shown of a course as a whole: its tiles, its topics and its exams.
+//! Presents a whole course: its tiles, its topics and its exams.
 
 pub mod planning;
 pub mod room;

@@ -1,4 +1,4 @@
-//! What the Lab remembers about its run: the open protocol or drawing, the last change, and the undo stack.
+//! The Lab's state: the open protocol or drawing, the last change, and the undo stack.
 
 pub(crate) mod continued;
 pub(crate) mod debris;

@@ -1,4 +1,4 @@
-//! What the sandbox remembers about a program's run: its debugger and its submission.
+//! The sandbox's state: the debugger and the submission of a program's run.
 
 pub(crate) mod debugger;
 pub(crate) mod submission;

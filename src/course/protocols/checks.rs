@@ -52,7 +52,7 @@ pub(super) const LANDMARKS: &[(&str, FindLandmarks)] = &[("paxos-agreement", pax
 /// finds that event.
 type Milestone = (&'static str, &'static str, FindMilestone);
 
-/// What the `checks.rs` of one protocol offers. Any protocol's entry may name it.
+/// The checks that one protocol's `checks.rs` defines. Any protocol's entry may name them.
 struct Table {
     properties: &'static [(&'static str, Check)],
     milestones: &'static [Milestone],

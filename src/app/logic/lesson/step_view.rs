@@ -1,4 +1,4 @@
-//! What the current step asks and tells the learner. Logic reads it to notice when a question changes.
+//! The view-model of the current step. Logic reads it to notice when a question changes.
 
 use std::sync::Arc;
 

@@ -63,7 +63,7 @@ enum Anchor {
 pub(crate) struct Source<'a> {
     pub trace: &'a Trace,
     pub hidden: &'a [String],
-    /// The same run at the moment on screen, which gives its messages their labels.
+    /// The run's engine at the displayed position. It supplies the messages' labels.
     pub engine: &'a Engine,
 }
 

@@ -1,4 +1,4 @@
-//! What *Predict* needs to know about one call of a handler.
+//! Finds the deciding values and the equally right choices of a handler call, for *Predict*.
 
 use lightcone_engine::sim::RuleValue;
 
