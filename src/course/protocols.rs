@@ -6,6 +6,7 @@ mod aim;
 pub mod catalogue;
 mod checks;
 mod commands;
+mod composing;
 mod conditions;
 mod cost;
 mod drawing;
@@ -26,6 +27,7 @@ use std::sync::Arc;
 
 pub use self::aim::{Aim, unaffected_majority};
 pub use self::commands::Command;
+pub use self::composing::Offer;
 pub use self::cost::Cost;
 pub use self::drawing::of_drawing;
 pub use self::ending::{Outcome, record_past, record_until, rewound};
@@ -62,6 +64,7 @@ pub struct Protocol {
     background: Vec<&'static str>,
     properties: Vec<properties::PropertySpec>,
     commands: Vec<commands::CommandSpec>,
+    composing: composing::Composing,
     news: Vec<news::News>,
     placeholders: Vec<news::Placeholder>,
     scenarios: Vec<scenarios::ScenarioSpec>,

@@ -28,6 +28,7 @@ pub mod drawing;
 pub mod every_order;
 pub(crate) mod extras;
 pub mod figures;
+pub mod given_disks;
 pub mod harms;
 pub mod history;
 mod legacy;

@@ -4,7 +4,7 @@
 //! Only those have dots, so timestamps still follow from the arrows. Must not depend on the layout.
 
 use lightcone_engine::base::{EventId, MessageId};
-use lightcone_engine::sim::safeguard_fates as fates;
+use lightcone_engine::sim::defence_fates as fates;
 use lightcone_engine::sim::{FateEntry, MessageState, Outcome, SpanKind, Trace};
 use lightcone_words::say;
 

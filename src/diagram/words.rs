@@ -5,7 +5,7 @@
 use lightcone_analysis::Relation;
 use lightcone_analysis::dots::Dots;
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, TrueTime, WallReading};
-use lightcone_engine::sim::{Engine, EventKind, FateEntry, FaultSetting, Trace, safeguard_fates};
+use lightcone_engine::sim::{Engine, EventKind, FateEntry, FaultSetting, Trace, defence_fates};
 use lightcone_words::{say, translate};
 
 use crate::defended::{self, Rejection};
@@ -222,7 +222,7 @@ pub fn loss(faults: &[FaultSetting], entry: &FateEntry) -> String {
         return say!("rejection.because", reason = rejection.reason());
     }
     match (entry.fault, entry.effect) {
-        (_, safeguard_fates::CLOSED) => say!("loss.closed").to_owned(),
+        (_, defence_fates::CLOSED) => say!("loss.closed").to_owned(),
         ("hand" | "script", _) => say!("arrow.lost").to_owned(),
         ("network", _) => say!("loss.no-route").to_owned(),
         ("cut", _) => say!("loss.cut").to_owned(),

@@ -8,7 +8,7 @@
 //! | [`Program`], [`Actor`], [`Context`] | The code that runs on a node, and the API available to it |
 //! | [`Card`], [`Widget`], [`Member`] | How a node's state and name are displayed |
 //! | [`NodeSpec`], [`Topology`], [`Script`], [`Dial`] | The parts of a scene (a simulated system) |
-//! | [`Fault`], [`Effects`], [`Safeguards`] | The interface through which faults act on packets and nodes |
+//! | [`Fault`], [`Effects`], [`Defences`] | The interface through which faults act on packets and nodes |
 //! | [`Engine`] | Takes the next entry from the [`Queue`], executes it and records it |
 //! | [`Trace`] | The record of a run: events, messages and their hop-by-hop histories (*fates*) |
 //! | [`Tape`], [`Act`] | The user's interventions, each with its turn |
@@ -24,6 +24,7 @@ mod cast;
 mod codec;
 mod column;
 mod context;
+mod defences;
 mod dial;
 mod effects;
 mod engine;
@@ -39,7 +40,6 @@ mod program;
 mod queue;
 mod recording;
 mod rule;
-mod safeguards;
 mod script;
 mod tape;
 mod topology;
@@ -54,6 +54,7 @@ pub use cast::{Icon, Member};
 pub use codec::{Codec, FRAME_BYTES};
 pub use column::Column;
 pub use context::{Context, Received, TimerId};
+pub use defences::{Defences, fates as defence_fates};
 pub use dial::{BadSetting, Dial, DialChoice, Settings, Unit};
 pub use effects::Effects;
 pub use engine::{Ended, Engine, FaultSetting, HandlerRecord, Limits, NodeCard, Setup, StateDigest, Turn};
@@ -70,11 +71,10 @@ pub use packet::{Class, FateEntry, FateUnit, Outcome};
 pub use program::{Actor, Incoming, Order, Program, ProgramObject, Spawn, WrongProgram};
 pub use queue::Queue;
 pub use recording::{Position, Recording};
-pub use rule::{Rule, RuleValue};
-pub use safeguards::{Safeguards, fates as safeguard_fates};
+pub use rule::{OVERRULED, Rule, RuleValue};
 pub use script::{Script, ScriptStep};
 pub use tape::planned::{PlannedFault, PlannedFaultKind};
-pub use tape::{Act, Action, MessageRef, Tape};
+pub use tape::{Act, Action, MessageRef, RESTART_WITHOUT_DISK, Tape};
 pub use topology::{Link, Place, Routing, Topology, orbit};
 pub use trace::{
     EventKind, ForeignEvent, ForeignMessage, LogLine, Mark, MessageState, Span, SpanKind, StatedClocks,

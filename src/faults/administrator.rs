@@ -359,6 +359,7 @@ impl Fault for Administrator {
             | Act::Crash(node)
             | Act::CrashAfter(node, _)
             | Act::Restart(node)
+            | Act::Wipe(node)
             | Act::Pause(node)
             | Act::Resume(node)
             | Act::SetClock(node, _)

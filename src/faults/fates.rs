@@ -37,7 +37,7 @@ pub const HANDSHAKE: &str = "handshake";
 
 // The engine records the remaining names itself.
 
-pub use lightcone_engine::sim::safeguard_fates::*;
+pub use lightcone_engine::sim::defence_fates::*;
 
 /// The message was duplicated.
 pub const COPY: &str = "copy";

@@ -41,7 +41,7 @@ mod flapping;
 
 use lightcone_engine::base::{Draw, Duration, Ratio, TrueTime};
 use lightcone_engine::sim::{
-    Dial, DialChoice, Effects, Fault, FaultEntry, FaultKind, Hop, Safeguards, Stage, Unit, World, WorldActs,
+    Defences, Dial, DialChoice, Effects, Fault, FaultEntry, FaultKind, Hop, Stage, Unit, World, WorldActs,
 };
 use lightcone_words::say;
 
@@ -225,14 +225,14 @@ impl Fault for Reliable {
         }
     }
 
-    fn safeguards(&self) -> Safeguards {
+    fn defences(&self) -> Defences {
         let Rates { loss, links, defence, timeout, .. } = self.rates;
         let mean_loss = u64::from(loss.millionths()) * u64::from(links.millionths()) / 1_000_000;
-        Safeguards {
+        Defences {
             resend_after: matches!(defence, RETRANSMIT | TCP).then_some(timeout),
             is_ordered: defence == TCP,
             acknowledgement_loss: Ratio::per_million(mean_loss as u32),
-            ..Safeguards::default()
+            ..Defences::default()
         }
     }
 

@@ -39,8 +39,8 @@ mod attacker;
 
 use lightcone_engine::base::{Duration, LinkId, NodeId, Ratio, Sort, TrueTime};
 use lightcone_engine::sim::{
-    Agent, Class, Dial, DialChoice, Effects, Fault, FaultEntry, FaultKind, Hop, NodeSpec, Place, Role,
-    Safeguards, Stage, Unit, World, WorldActs,
+    Agent, Class, Defences, Dial, DialChoice, Effects, Fault, FaultEntry, FaultKind, Hop, NodeSpec, Place,
+    Role, Stage, Unit, World, WorldActs,
 };
 use lightcone_words::say;
 
@@ -221,14 +221,14 @@ impl Fault for Secure {
         })
     }
 
-    fn safeguards(&self) -> Safeguards {
+    fn defences(&self) -> Defences {
         let Dials { defence, timeout, .. } = self.dials;
-        Safeguards {
+        Defences {
             resend_after: (defence == TCP).then_some(timeout),
             is_ordered: defence == TCP,
             has_tag: matches!(defence, TAG | COUNTER | TCP),
             has_counter: matches!(defence, COUNTER | TCP),
-            ..Safeguards::default()
+            ..Defences::default()
         }
     }
 

@@ -45,7 +45,7 @@ use std::sync::Arc;
 
 use lightcone_engine::base::{Duration, LinkId, NodeId, Ratio, TrueTime};
 use lightcone_engine::sim::{
-    Dial, Effects, FateUnit, Fault, FaultEntry, FaultKind, Gauge, Hop, Safeguards, Stage, Topology as Map,
+    Defences, Dial, Effects, FateUnit, Fault, FaultEntry, FaultKind, Gauge, Hop, Stage, Topology as Map,
     Unit, World, WorldActs,
 };
 use lightcone_words::say;
@@ -219,9 +219,9 @@ impl Fault for Topology {
         state
     }
 
-    fn safeguards(&self) -> Safeguards {
+    fn defences(&self) -> Defences {
         let resend_after = self.dials.timeout;
-        Safeguards { resend_after, is_ordered: resend_after.is_some(), ..Safeguards::default() }
+        Defences { resend_after, is_ordered: resend_after.is_some(), ..Defences::default() }
     }
 
     fn gauges(&self, world: &World<'_>) -> Vec<Gauge> {

@@ -8,6 +8,7 @@ mod challenge_mutants;
 mod challenges;
 mod claims;
 mod commands;
+mod composed;
 mod editions;
 mod editor;
 mod faults;

@@ -6,7 +6,7 @@ mod audit;
 mod effects;
 mod names;
 mod questions;
-mod runs;
+pub(crate) mod runs;
 mod settings;
 mod statements;
 

@@ -82,7 +82,7 @@ impl CommandSpec {
 
 /// Returns a number above every value written so far, and above every argument that the script or the user
 /// gives to the command `name`.
-fn next_value(engine: &Engine, name: &str) -> u64 {
+pub(super) fn next_value(engine: &Engine, name: &str) -> u64 {
     // Later commands count too, since a new one may be inserted before them.
     let recorded = engine.tape().actions().iter().filter_map(|it| number_of(&it.act, name));
     let written =

@@ -64,6 +64,7 @@ pub fn of_drawing(plan: &Arc<Plan>) -> Arc<Protocol> {
         background: Vec::new(),
         properties: properties.map(|(claim, (name, check))| PropertySpec::new(claim, name, check)).collect(),
         commands: Vec::new(),
+        composing: super::composing::Composing::default(),
         news: Vec::new(),
         placeholders: Vec::new(),
         scenarios: Vec::new(),

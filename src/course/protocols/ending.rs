@@ -143,7 +143,7 @@ impl Settling {
     fn replay_actions(&self, run: &RunSpec, engine: &mut Engine) -> (TrueTime, TrueTime) {
         let actions = run.tape.actions();
         let last = actions.iter().rposition(|it| !matches!(it.act, Act::Idle(_) | Act::Wait(_)));
-        let mut earliest = self.earliest_end;
+        let mut earliest = if run.dials().is_empty_run() { TrueTime::ZERO } else { self.earliest_end };
         for action in &actions[..last.map_or(0, |last| last + 1)] {
             while engine.turns() < action.after_turn && engine.step().is_ok() {}
             let is_applied = engine.follow_tape().unwrap_or(false);

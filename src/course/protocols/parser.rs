@@ -6,6 +6,7 @@ use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::{Settings, Tape};
 
 use super::commands::CommandSpec;
+use super::composing::Composing;
 use super::conditions::Condition;
 use super::ending::{Ending, Settling};
 use super::headings::{self, Entry, Line};
@@ -81,7 +82,9 @@ pub(super) fn protocol(
     }
     let mut run_lines = entry.lines.clone();
     run_lines.retain(|(_, key, _)| {
-        ![&REQUIRED_KEYS[..], OPTIONAL_KEYS, &Lanes::KEYS, &Aim::KEYS].iter().any(|keys| keys.contains(key))
+        ![&REQUIRED_KEYS[..], OPTIONAL_KEYS, &Lanes::KEYS, &Aim::KEYS, &Composing::KEYS]
+            .iter()
+            .any(|keys| keys.contains(key))
     });
     let run = read_run(base, &run_lines).map_err(|(line, why)| error(line, &why))?;
     let Until::Time(earliest_end) = run.until else {
@@ -99,6 +102,7 @@ pub(super) fn protocol(
         background: Vec::new(),
         properties: Vec::new(),
         commands: Vec::new(),
+        composing: Composing::default(),
         news: Vec::new(),
         placeholders: Vec::new(),
         scenarios: Vec::new(),
@@ -195,6 +199,7 @@ fn read_line(protocol: &mut Protocol, entry: &Entry, reader: &Reader, line: Line
             protocol.settings.push(setting);
         }
         _ if Lanes::KEYS.contains(&key) => protocol.lanes.read((run, reader), key, value)?,
+        _ if Composing::KEYS.contains(&key) => protocol.composing.read((run, reader), key, &fields)?,
         _ if Aim::KEYS.contains(&key) => protocol.aim.read((run, reader), key, value)?,
         _ => {}
     }

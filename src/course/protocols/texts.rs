@@ -36,7 +36,10 @@ fn of_entry<'t>(key: &str, value: &'t str) -> Vec<&'t str> {
         "setting" => fields.skip(1).filter_map(|field| field.rsplit(" = ").next()).collect(),
         "note" => fields.take(1).collect(),
         "command" => fields.step_by(2).collect(),
-        "property" | "scenario" | "step" | "news" | "headline" | "saved" => fields.skip(1).collect(),
+        "offer" => fields.skip(1).take(1).collect(),
+        "impossible" | "property" | "scenario" | "step" | "news" | "headline" | "saved" => {
+            fields.skip(1).collect()
+        }
         "role" => vec![annotation],
         // A part that is only a placeholder has nothing to translate.
         "band" => {

@@ -24,6 +24,7 @@ pub const ALL: &[Dial] = &[
     ROUTING.dial,
     STALE_EXPIRY,
     REPLICA_DELAY,
+    WORKLOAD,
 ];
 
 const LENGTH: Dial = Dial::nanos(
@@ -72,6 +73,17 @@ const STALE_EXPIRY: Dial = Dial::choice(
     "off",
 );
 
+const WORKLOAD: Dial = Dial::choice(
+    "workload",
+    say!("dial.protocol.workload"),
+    say!("dial.protocol.workload.effect"),
+    &[
+        DialChoice { id: "prepared", title: say!("dial.protocol.workload.prepared") },
+        DialChoice { id: "empty", title: say!("dial.protocol.workload.empty") },
+    ],
+    "prepared",
+);
+
 const RETURN_DELAY: Dial = Dial::nanos(
     "return-delay",
     say!("dial.protocol.return-delay"),
@@ -114,6 +126,11 @@ impl Dials<'_> {
     /// Returns whether the nodes use the timeouts, retransmissions and crash recovery that their lesson omits.
     pub(super) fn has_recovery(self) -> bool {
         self.value(OWNER, &RECOVERY) != 0
+    }
+
+    /// Returns whether the run has no prepared commands, so that the nodes are idle until the user gives one.
+    pub fn is_empty_run(self) -> bool {
+        self.value(OWNER, &WORKLOAD) != 0
     }
 
     /// Returns whether the storage of the failover scene rejects a replaced primary.

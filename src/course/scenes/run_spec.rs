@@ -12,7 +12,7 @@ use lightcone_words::say;
 use super::drawing::Plan;
 use super::sandbox::workload::workload_plan;
 use super::sandbox::{Source, node_count};
-use super::{Dials, Evidence, Finding, Scene, Stage, debris, on_board, protocol_dials};
+use super::{Dials, Evidence, Finding, Scene, Stage, debris, given_disks, on_board, protocol_dials};
 
 /// Everything needed to reproduce a run: the scene, seed, settings and recorded interventions.
 #[derive(Clone, Debug)]
@@ -152,6 +152,9 @@ impl RunSpec {
         if self.scene.id == debris::ID && debris::plan::parse_endpoints(name).is_some() {
             return Ok((owner, &debris::plan::SEND));
         }
+        if owner == given_disks::OWNER {
+            return Ok((owner, &given_disks::DIAL));
+        }
         if name == on_board::NAME {
             return Ok((owner, &on_board::DIAL));
         }
@@ -176,6 +179,9 @@ impl RunSpec {
         if let Some(entry) = super::entry(self.scene.id) {
             script.cast(entry.cast);
             keeps_skews |= entry.has_skewed_clocks;
+        }
+        if self.dials().is_empty_run() {
+            script.retain(|step| !matches!(step, ScriptStep::Order(..)));
         }
         // If clocks are assumed to be accurate, remove the scene's clock errors and adjustments. Skews
         // requested by a learner's program are kept.

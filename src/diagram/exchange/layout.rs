@@ -216,7 +216,7 @@ impl<'a> Layout<'a> {
     }
 
     /// Positions all labels, omitting those that do not fit. The most important notes are placed first: those
-    /// about a failure, a safeguard taking effect, or collapsed events.
+    /// about a failure, a defence taking effect, or collapsed events.
     fn place_labels(&mut self) {
         let exchange = self.exchange;
         self.field = self.obstacles();

@@ -5,7 +5,7 @@
 //! The bar is a row of boxes while the message is in a queue. A delay on the way highlights the arrow itself.
 
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId};
-use lightcone_engine::sim::{FateUnit, safeguard_fates};
+use lightcone_engine::sim::{FateUnit, defence_fates};
 use lightcone_words::say;
 
 use super::{Course, LabelAttachment, PictureBuilder, Text};
@@ -116,7 +116,7 @@ impl PictureBuilder<'_> {
             let defence = match entry.effect {
                 "lookup" => Some(say!("wait.lookup")),
                 "handshake" => Some(say!("wait.handshake")),
-                safeguard_fates::WAITS_ITS_TURN => Some(say!("wait.turn")),
+                defence_fates::WAITS_ITS_TURN => Some(say!("wait.turn")),
                 _ => None,
             };
             delays.defence = defence.or(delays.defence);

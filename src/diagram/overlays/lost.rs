@@ -19,7 +19,7 @@
 //! 1975, "Some constraints and tradeoffs in the design of network communications" (two generals).
 
 use lightcone_engine::base::{EventId, Sort};
-use lightcone_engine::sim::{FateEntry, SpanKind, safeguard_fates};
+use lightcone_engine::sim::{FateEntry, SpanKind, defence_fates};
 use lightcone_words::{english, say, translate};
 
 use super::Overlay;
@@ -93,7 +93,7 @@ fn draw_loss(sheet: &mut PictureBuilder<'_>, entry: &FateEntry, sent: EventId, f
     sheet.lay_course(Course { message, copy, kind, sent: Some(sent), received: None, from, to });
     if sheet.picture.arrows.len() > before {
         let mut text = words::loss(sheet.source.faults, entry);
-        let is_said = matches!(entry.effect, "" | "dropped" | safeguard_fates::CLOSED)
+        let is_said = matches!(entry.effect, "" | "dropped" | defence_fates::CLOSED)
             || text == entry.effect
             || Rejection::of(entry).is_some();
         let effect = match sheet.source.trace.is_of_log() {
@@ -114,7 +114,7 @@ fn draw_loss(sheet: &mut PictureBuilder<'_>, entry: &FateEntry, sent: EventId, f
         let mut description = format!("{text}{effect}{at}{resent}");
         // The closed connection matters more than the first loss, unless the picture shows a crash as its cause.
         let is_closed = entry.fault != "crash" && defended::is_cut_off(sheet.source.trace, message);
-        if is_closed && entry.effect != safeguard_fates::CLOSED {
+        if is_closed && entry.effect != defence_fates::CLOSED {
             text = say!("loss.closed").to_owned();
             description = format!("{description}; {text}");
         }

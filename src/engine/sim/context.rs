@@ -12,7 +12,7 @@ use super::Codec;
 use super::agent::{Posing, SpoofedRoute};
 use super::note::{Call, NoteCommand, NoteKind};
 use super::packet::Class;
-use super::rule::{Rule, RuleValue};
+use super::rule::{OVERRULED, Rule, RuleValue};
 use super::tape::MessageRef;
 use super::tape::planned::{PlannedFault, PlannedFaultKind, in_force};
 use super::word::{Label, Word};
@@ -58,6 +58,8 @@ pub struct Context<'a> {
     pub(crate) calls: &'a mut u32,
     pub(crate) chance: Chance,
     pub(crate) treason: &'a [PlannedFault],
+    pub(crate) struck: &'a [String],
+    pub(crate) overruled: &'a mut u32,
     pub(crate) outbox: &'a mut Outbox,
 }
 
@@ -95,6 +97,31 @@ impl Context<'_> {
     #[doc(hidden)]
     pub fn treason(&self) -> impl Iterator<Item = &PlannedFaultKind> {
         in_force(self.treason, self.local.at)
+    }
+
+    /// Returns whether the safeguard `id` intervenes: `applies`, unless the user has struck the safeguard out.
+    ///
+    /// An explained run records each overruling as the rule [`OVERRULED`], with the value `safeguard`.
+    #[doc(hidden)]
+    pub fn guard(&mut self, id: &str, applies: bool) -> bool {
+        if !applies || !self.is_struck(id) {
+            return applies;
+        }
+        *self.overruled += 1;
+        self.record_rule(Word::new(OVERRULED), &[("safeguard", id.into())]);
+        false
+    }
+
+    /// Returns whether to take the step `id`, which is a safeguard that always applies.
+    #[doc(hidden)]
+    pub fn keeps(&mut self, id: &str) -> bool {
+        self.guard(id, true)
+    }
+
+    /// Returns whether the safeguard `id` is struck out, without counting an overruling.
+    #[doc(hidden)]
+    pub fn is_struck(&self, id: &str) -> bool {
+        self.struck.iter().any(|it| it == id)
     }
 
     /// Returns a new deterministic random stream. Each call returns a different stream.

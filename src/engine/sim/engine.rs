@@ -8,6 +8,7 @@ mod acts;
 mod agents;
 mod cards;
 mod commands;
+mod defences;
 mod digest;
 mod explain;
 mod fault_filter;
@@ -18,7 +19,6 @@ mod plans;
 mod processes;
 mod record;
 mod rules;
-mod safeguards;
 mod setup;
 mod state;
 #[cfg(test)]

@@ -15,12 +15,12 @@ pub use world::{Gauge, Release, World, WorldActs};
 use serde::Serialize;
 
 use super::Codec;
+use super::defences::Defences;
 use super::dial::Dial;
 use super::effects::Effects;
 use super::node::NodeSpec;
 use super::packet::FateUnit;
 use super::program::Program;
-use super::safeguards::Safeguards;
 use super::tape::Act;
 use super::topology::Place;
 use crate::base::{Duration, NodeId, TrueTime};
@@ -107,8 +107,8 @@ pub trait Fault: FaultObject {
 
     /// Returns what the nodes do to protect their messages while this fault is enabled. The result may depend
     /// only on the dials.
-    fn safeguards(&self) -> Safeguards {
-        Safeguards::default()
+    fn defences(&self) -> Defences {
+        Defences::default()
     }
 
     /// Called when the fault is enabled, at the start of a run or during it.

@@ -159,6 +159,10 @@ pub(crate) struct Node {
     /// The run's scheduled Byzantine behaviours. The engine only stores them, and it is up to the program to
     /// act them out.
     pub(crate) treason: Vec<PlannedFault>,
+    /// The IDs of the safeguards that the program leaves out.
+    struck: Option<std::sync::Arc<[String]>>,
+    /// How often one of them would have applied. No hash covers this.
+    pub(crate) overruled: u32,
 }
 
 impl Node {
@@ -183,7 +187,19 @@ impl Node {
             version: 1,
             span: None,
             treason: Vec::new(),
+            struck: None,
+            overruled: 0,
         }
+    }
+
+    /// Creates node `id` of `setup`, with the disk that the script gives it.
+    pub(crate) fn of(setup: &super::Setup, id: NodeId) -> Self {
+        let mut node = Self::new(&setup.nodes[id.index()], (setup.spawn)(id));
+        node.struck.clone_from(&setup.script.struck);
+        for (_, key, value) in setup.script.disks.iter().filter(|it| it.0 == id) {
+            node.persist(key, value);
+        }
+        node
     }
 
     /// Runs the program's handler for one input, and collects its commands in `outbox` without executing
@@ -209,6 +225,8 @@ impl Node {
             calls: &mut self.calls,
             chance,
             treason: &self.treason,
+            struck: self.struck.as_deref().unwrap_or_default(),
+            overruled: &mut self.overruled,
             outbox,
         };
         match given {

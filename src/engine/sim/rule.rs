@@ -20,6 +20,10 @@ macro_rules! rule {
     };
 }
 
+/// The ID of the [`Rule`] that is recorded where a struck safeguard would have applied.
+#[doc(hidden)]
+pub const OVERRULED: &str = "overruled";
+
 /// A branch of a protocol's pseudocode that a handler took.
 #[derive(Clone, Debug)]
 pub struct Rule {

@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use serde::Serialize;
+
+use super::Codec;
 use super::cast::Member;
 use super::monitor::{Monitor, Shared};
 use super::program::Order;
@@ -32,6 +35,9 @@ pub struct Script {
     pub(crate) has_silent_timers: bool,
     pub(crate) first_exempt: Option<NodeId>,
     pub(crate) processes: Vec<Vec<NodeId>>,
+    /// The encoded values that are on the nodes' disks before their programs start.
+    pub(crate) disks: Vec<(NodeId, Word, Vec<u8>)>,
+    pub(crate) struck: Option<Arc<[String]>>,
 }
 
 impl Script {
@@ -91,6 +97,22 @@ impl Script {
     pub fn order(&mut self, after: Duration, node: NodeId, what: impl Into<Word>, number: u64) -> &mut Self {
         self.steps
             .push((TrueTime::ZERO + after, ScriptStep::Order(node, Order { what: what.into(), number })));
+        self
+    }
+
+    /// Puts `value` on the disk of `node` before its program starts, as if it had been persisted under `key`.
+    #[doc(hidden)]
+    pub fn give_disk<V: Serialize>(&mut self, node: NodeId, key: &'static str, value: &V) -> &mut Self {
+        let mut bytes = Vec::new();
+        Codec::Compact.encode(value, &mut bytes);
+        self.disks.push((node, Word::new(key), bytes));
+        self
+    }
+
+    /// Makes every program leave out the safeguards with these IDs. See [`super::Context::guard`].
+    #[doc(hidden)]
+    pub fn strike(&mut self, ids: Vec<String>) -> &mut Self {
+        self.struck = (!ids.is_empty()).then(|| ids.into());
         self
     }
 

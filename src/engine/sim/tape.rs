@@ -155,7 +155,12 @@ pub enum Act {
     Plan(PlannedFault),
     /// Ends the run now, as if its time were up, so that its final state is checked.
     End,
+    /// Restarts a crashed node with an empty disk. The restart's event has the label [`RESTART_WITHOUT_DISK`].
+    Wipe(NodeId),
 }
+
+/// The label of the event at which [`Act::Wipe`] restarts a node.
+pub const RESTART_WITHOUT_DISK: &str = "restart without disk";
 
 impl Act {
     /// Returns whether this kind of intervention can take effect before the node programs start. To do so, it

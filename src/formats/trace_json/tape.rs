@@ -60,6 +60,9 @@ enum ActRow<'a> {
     Restart {
         node: NodeId,
     },
+    Wipe {
+        node: NodeId,
+    },
     Pause {
         node: NodeId,
     },
@@ -178,6 +181,7 @@ impl<'a> From<&'a Act> for ActRow<'a> {
             Act::Crash(node) => Self::Crash { node: *node },
             Act::CrashAfter(node, commands) => Self::CrashAfter { node: *node, commands: *commands },
             Act::Restart(node) => Self::Restart { node: *node },
+            Act::Wipe(node) => Self::Wipe { node: *node },
             Act::Pause(node) => Self::Pause { node: *node },
             Act::Resume(node) => Self::Resume { node: *node },
             Act::SetClock(node, reading) => Self::SetClock { node: *node, wall_ns: reading.0 },

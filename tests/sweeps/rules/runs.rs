@@ -52,6 +52,9 @@ pub(crate) fn audit(id: &str, rules: &'static Rules, seeds: u64) -> Audit {
     }
     for seed in 0..seeds {
         random_runs(id, seed, &mut check);
+        let composed = crate::composed::composed_run(&protocol, seed);
+        let end = protocol.end(&composed);
+        check(composed, end, &format!("the composed run of seed {seed}"));
     }
     let model = visit(&format!("#home/{id}"));
     for (run, name) in super::settings::runs(&model, &exceptions, seeds / 6) {
@@ -61,7 +64,7 @@ pub(crate) fn audit(id: &str, rules: &'static Rules, seeds: u64) -> Audit {
 }
 
 /// Returns a seeded generator of numbers below a bound.
-pub(super) fn generator(seed: u64) -> impl FnMut(usize) -> usize {
+pub(crate) fn generator(seed: u64) -> impl FnMut(usize) -> usize {
     let mut state = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15);
     move |bound| {
         state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);

@@ -104,8 +104,8 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/diagram/parts.rs", "; COVERED by"),
     // Names of fault effects.
     ("src/faults/fates.rs", ""),
-    ("src/engine/sim/safeguards.rs", ""),
-    ("src/engine/sim/engine/safeguards.rs", "node down"),
+    ("src/engine/sim/defences.rs", ""),
+    ("src/engine/sim/engine/defences.rs", "node down"),
     ("src/diagram/instruments/history/calls/traffic.rs", "held back"),
     ("src/diagram/instruments/history/calls/traffic.rs", "node down"),
     ("src/diagram/overlays/fault_signs.rs", "rate limit"),

@@ -218,6 +218,7 @@ pub fn done(model: &Model, act: &Act) -> String {
             say!("said.will-crash-in-its", node = node(n), commands)
         }
         Act::Restart(n) => say!("said.starts-again", node = node(n), later = later(n)),
+        Act::Wipe(n) => say!("said.wipe", node = node(n), later = later(n)),
         Act::Pause(n) => say!("said.is-paused-what-reaches", node = node(n)),
         Act::Resume(n) => say!("said.goes-on-what-piled", node = node(n)),
         Act::SetClock(n, _) => {

@@ -285,7 +285,9 @@ impl Source<'_> {
 /// Returns whether `repair` ends what `fault` began.
 pub(crate) fn repairs(repair: &Act, fault: &Act) -> bool {
     match (repair, fault) {
-        (Act::Restart(node), Act::Crash(own)) | (Act::Resume(node), Act::Pause(own)) => node == own,
+        (Act::Restart(node) | Act::Wipe(node), Act::Crash(own)) | (Act::Resume(node), Act::Pause(own)) => {
+            node == own
+        }
         (Act::Join { group }, Act::Partition { group: own, .. }) => group == own,
         (Act::Heal { from, to }, Act::Cut { from: own_from, to: own_to, .. }) => {
             (from, to) == (own_from, own_to)

@@ -186,6 +186,7 @@ fn read_move(reader: &Reader, words: &[&str], text: &str) -> Result<Move, String
         ["timeout", node] => Act::Timeout(reader.node(node)?),
         ["crash", node] => Act::Crash(reader.node(node)?),
         ["restart", node] => Act::Restart(reader.node(node)?),
+        ["wipe", node] => Act::Wipe(reader.node(node)?),
         ["pause", node] => Act::Pause(reader.node(node)?),
         ["resume", node] => Act::Resume(reader.node(node)?),
         ["set", "clock", node, "to", ref reading @ ..] => {
@@ -351,7 +352,7 @@ pub(in crate::lesson) fn why_not_by_hand(shown: &ShownRun, task: &Task) -> Optio
             }
             Act::Order { what, .. } => what,
             Act::Timeout(_) => "timeout",
-            Act::Crash(_) | Act::Restart(_) => "crash",
+            Act::Crash(_) | Act::Restart(_) | Act::Wipe(_) => "crash",
             Act::Pause(_) | Act::Resume(_) => "pause",
             Act::Cut { .. } | Act::Heal { .. } | Act::Partition { .. } | Act::Join { .. } => "cut",
             _ => continue,

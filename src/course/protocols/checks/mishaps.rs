@@ -1,7 +1,7 @@
 //! Says why a message was not read in time, or why a node's timeout expired.
 
 use lightcone_engine::base::{EventId, MessageId, NodeId, TrueTime};
-use lightcone_engine::sim::{Outcome, SpanKind, Trace, safeguard_fates};
+use lightcone_engine::sim::{Outcome, SpanKind, Trace, defence_fates};
 use lightcone_faults::fates::{CUT, PARTITION};
 use lightcone_words::{fill, say, translated};
 
@@ -26,7 +26,7 @@ pub(super) fn loss(trace: &Trace, message: MessageId, until: TrueTime) -> Option
     let mut clause = None;
     for fate in trace.fate(message).iter().filter(|it| it.at <= until) {
         clause = Some(match (fate.effect, fate.fault) {
-            (safeguard_fates::TIMED_OUT | safeguard_fates::CLOSED, _) => {
+            (defence_fates::TIMED_OUT | defence_fates::CLOSED, _) => {
                 return Some(about(trace, message, translated!("mishap.closed")));
             }
             ("garbled", _) => translated!("mishap.undecoded"),

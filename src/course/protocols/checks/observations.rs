@@ -1,7 +1,7 @@
 //! The observations that an `observed NAME` condition can name: what a run shows, beyond counts and times.
 
 use lightcone_engine::base::EventId;
-use lightcone_engine::sim::{EventKind, safeguard_fates};
+use lightcone_engine::sim::{EventKind, defence_fates};
 
 use crate::scenes::Evidence;
 use crate::scenes::received::is_garbled;
@@ -58,5 +58,5 @@ fn is_all_decoded(run: &Evidence<'_>) -> bool {
 
 /// Returns whether the nodes send plain messages, which no transport such as TCP acknowledges.
 fn has_no_transport(run: &Evidence<'_>) -> bool {
-    run.trace().fates().all(|it| it.effect != safeguard_fates::ACKNOWLEDGEMENT)
+    run.trace().fates().all(|it| it.effect != defence_fates::ACKNOWLEDGEMENT)
 }

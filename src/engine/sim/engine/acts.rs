@@ -78,7 +78,9 @@ impl Engine {
                 NodeStatus::Down => Err(say!("refused.down", node = self.name(*node))),
                 NodeStatus::Up | NodeStatus::Paused => Ok(()),
             },
-            Act::Restart(node) => self.expect(*node, NodeStatus::Down, translated!("refused.not-down")),
+            Act::Restart(node) | Act::Wipe(node) => {
+                self.expect(*node, NodeStatus::Down, translated!("refused.not-down"))
+            }
             Act::Pause(node) => self.expect(*node, NodeStatus::Up, translated!("refused.not-running")),
             Act::Resume(node) => self.expect(*node, NodeStatus::Paused, translated!("refused.not-paused")),
             Act::SetClock(node, reading) if reading.0.unsigned_abs() > MAX_DELAY.0 => {
@@ -117,7 +119,7 @@ impl Engine {
                     self.state.faults[slot].dials[index] = *value;
                     let dials = self.state.faults[slot].dials.clone();
                     self.with_rule(slot, |rule, world, acts| rule.retune(&dials, world, acts));
-                    self.update_safeguards();
+                    self.update_defences();
                 }
             }
             Act::Deliver(name) => self.deliver(*name, by),
@@ -133,7 +135,7 @@ impl Engine {
             Act::End => self.select_next_turn(ForcedTurn::End),
             Act::Crash(node) => self.crash(*node),
             Act::CrashAfter(node, commands) => self.state.nodes[node.index()].crash_after = Some(*commands),
-            Act::Restart(node) => self.restart(*node, act, by),
+            Act::Restart(node) | Act::Wipe(node) => self.restart(*node, act, by),
             Act::Pause(node) => self.for_process(*node, Self::pause),
             Act::Resume(node) => self.for_process(*node, Self::resume),
             Act::SetClock(node, reading) => {
@@ -230,10 +232,23 @@ impl Engine {
         {
             return;
         }
-        self.for_process(id, Self::start_again);
+        if matches!(act, Act::Wipe(_)) {
+            self.for_process(id, Self::start_without_disk);
+        } else {
+            self.for_process(id, Self::start_with_disk);
+        }
     }
 
-    fn start_again(&mut self, id: NodeId) {
+    fn start_with_disk(&mut self, id: NodeId) {
+        self.start_again(id, "restart");
+    }
+
+    fn start_without_disk(&mut self, id: NodeId) {
+        self.state.nodes[id.index()].disk.clear();
+        self.start_again(id, super::super::RESTART_WITHOUT_DISK);
+    }
+
+    fn start_again(&mut self, id: NodeId, label: &'static str) {
         // A call within a process does not outlive the process.
         let is_call = |it: &Packet| it.to == id && self.network.is_internal(it.from, id);
         let calls = self.network.packets().filter(|it| is_call(it));
@@ -252,7 +267,7 @@ impl Engine {
         let node = &mut self.state.nodes[id.index()];
         node.program = Some(program);
         node.status = NodeStatus::Up;
-        self.event(EventKind::Restart, id, "restart");
+        self.event(EventKind::Restart, id, label);
         self.reconnect(id);
         self.run_program(id, &TurnInput::Start);
     }

@@ -60,9 +60,10 @@ impl Engine {
     /// counted.
     pub(super) fn may_do(&mut self, slot: usize, act: &WorldAct) -> bool {
         let is_deed = match act {
-            WorldAct::Act(act) => {
-                !matches!(act, Act::Restart(_) | Act::Resume(_) | Act::Heal { .. } | Act::Join { .. })
-            }
+            WorldAct::Act(act) => !matches!(
+                act,
+                Act::Restart(_) | Act::Wipe(_) | Act::Resume(_) | Act::Heal { .. } | Act::Join { .. }
+            ),
             WorldAct::Disconnect(..)
             | WorldAct::Step(..)
             | WorldAct::Source(..)

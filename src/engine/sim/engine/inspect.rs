@@ -3,10 +3,11 @@
 use std::sync::Arc;
 
 use super::super::Incoming;
+use super::super::context::Outbox;
 use super::super::network::{Choice, InFlight};
-use super::super::node::NodeStatus;
+use super::super::node::{NodeStatus, TurnInput};
 use super::super::packet::Packet;
-use super::super::program::Program;
+use super::super::program::{Order, Program};
 use super::super::tape::{MessageRef, Tape};
 use super::super::topology::Topology;
 use super::super::trace::Trace;
@@ -93,6 +94,27 @@ impl Engine {
     #[doc(hidden)]
     pub fn clock(&self, node: NodeId) -> &Oscillator {
         &self.state.nodes[node.index()].clock
+    }
+
+    /// Returns the name of the timer that [`Act::Timeout`](super::super::Act::Timeout) would fire on `node`.
+    #[doc(hidden)]
+    pub fn earliest_timer(&self, node: NodeId) -> Option<&str> {
+        let node = &self.state.nodes[node.index()];
+        Some(node.timers[node.earliest_timer()?].id.name.as_str())
+    }
+
+    /// Returns whether the program of `node` would do anything if it were given `order` now.
+    #[doc(hidden)]
+    pub fn would_obey(&self, node: NodeId, order: &Order) -> bool {
+        let (mut copy, mut outbox) = (self.state.nodes[node.index()].clone(), Outbox::default());
+        copy.run_handler(node, &TurnInput::Order(order), self.state.now, self.chance, &mut outbox);
+        !outbox.commands.is_empty()
+    }
+
+    /// Returns how often a struck safeguard would have applied. While this is 0, striking has changed nothing.
+    #[doc(hidden)]
+    pub fn overruled(&self) -> u32 {
+        self.state.nodes.iter().map(|node| node.overruled).sum()
     }
 
     /// Returns a node's running timers as `(name, number, remaining true time)`.

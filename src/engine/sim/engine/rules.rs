@@ -30,7 +30,7 @@ impl Engine {
         if let Some(agent) = self.state.faults[slot].rule.as_ref().and_then(|rule| rule.agent()) {
             self.start_agent(slot, agent);
         }
-        self.update_safeguards();
+        self.update_defences();
         self.with_rule(slot, |rule, world, acts| rule.begin(world, acts));
     }
 
@@ -50,7 +50,7 @@ impl Engine {
             self.stop_agent(slot);
             self.state.order.retain(|other| usize::from(*other) != slot);
             self.state.slow.retain(|other| usize::from(*other) != slot);
-            self.update_safeguards();
+            self.update_defences();
         }
     }
 

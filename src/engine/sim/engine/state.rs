@@ -76,7 +76,7 @@ pub(crate) struct State {
     pub(crate) for_agents: BTreeMap<u64, Input>,
     /// The claimed sender and the origin of each spoofed message.
     pub(crate) spoofed_senders: BTreeMap<MessageId, SpoofedRoute>,
-    /// The nodes' transport layer, or `None` if no fault has asked for a safeguard so far.
+    /// The nodes' transport layer, or `None` if no fault has asked for a defence so far.
     pub(crate) transport: Option<Box<Transport>>,
     /// The number of bytes that the transport layer adds to each frame. Kept here because every hop needs it.
     pub(crate) tag_bytes: usize,
@@ -93,7 +93,7 @@ pub(crate) struct State {
 impl State {
     /// Creates the initial state, reusing the allocation of the empty `queue`.
     pub(crate) fn at_start(setup: &Setup, queue: Queue<Pending>) -> Self {
-        let node = |(id, spec)| Node::new(spec, (setup.spawn)(id));
+        let node = |(id, _)| Node::of(setup, id);
         let fault = |fault: &FaultSetting| FaultState {
             rule: None,
             dials: fault.dials.clone(),

@@ -24,7 +24,7 @@ pub struct Hop<'a> {
     /// The packet's copy number, which is 0 for the original.
     pub copy: u16,
     /// Whether the sender sent this copy because it had no acknowledgement: see
-    /// [`Safeguards`](crate::sim::Safeguards).
+    /// [`Defences`](crate::sim::Defences).
     pub is_resend: bool,
     /// The zero-based index of this hop on the packet's route.
     pub hop: u16,

@@ -11,8 +11,8 @@ use std::collections::BTreeMap;
 
 use super::Delivery;
 use crate::base::{Duration, MessageId, NodeId, Ratio, TrueTime};
+use crate::sim::defences::Defences;
 use crate::sim::packet::Packet;
-use crate::sim::safeguards::Safeguards;
 
 /// The maximum number of times that a message is resent.
 pub(crate) const MAX_RESENDS: u8 = 5;
@@ -21,7 +21,7 @@ pub(crate) const MAX_RESENDS: u8 = 5;
 const TAG_BYTES: usize = 16;
 const COUNTER_BYTES: usize = 8;
 
-/// The combined safeguards of all enabled faults. Each comes with the ID of the first fault that asks for it,
+/// The combined defences of all enabled faults. Each comes with the ID of the first fault that asks for it,
 /// under which the trace records its work.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Policy {
@@ -34,8 +34,8 @@ pub(crate) struct Policy {
 }
 
 impl Policy {
-    /// Adds the safeguards that the fault `by` asks for.
-    pub(crate) fn add(&mut self, by: &'static str, asked: Safeguards) {
+    /// Adds the defences that the fault `by` asks for.
+    pub(crate) fn add(&mut self, by: &'static str, asked: Defences) {
         if let Some(timeout) = asked.resend_after {
             let (_, shortest) = self.resend.get_or_insert((by, timeout));
             *shortest = timeout.min(*shortest);

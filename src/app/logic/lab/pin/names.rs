@@ -144,6 +144,7 @@ fn action(trace: &Trace, action: &Action) -> Option<String> {
         Act::Deliver(it) => return Some(say!("pin.delivered", message = message(it))),
         Act::Crash(node) | Act::CrashAfter(node, _) => say!("pin.crash", node = name(node)),
         Act::Restart(node) => say!("pin.restart", node = name(node)),
+        Act::Wipe(node) => say!("pin.wipe", node = name(node)),
         Act::Pause(node) => say!("pin.pause", node = name(node)),
         Act::Resume(node) => say!("pin.resume", node = name(node)),
         Act::SetClock(node, _) => say!("pin.clock", node = name(node)),

@@ -80,6 +80,7 @@ const fn is_timed(act: &Act) -> bool {
         act,
         Act::Crash(_)
             | Act::Restart(_)
+            | Act::Wipe(_)
             | Act::Pause(_)
             | Act::Resume(_)
             | Act::SetClock(..)

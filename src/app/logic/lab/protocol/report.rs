@@ -21,6 +21,7 @@ pub(super) fn action(model: &Model, act: &Act) -> String {
     match act {
         Act::Crash(node) => say!("did.crash", node = name(node), at),
         Act::Restart(node) => say!("did.restart", node = name(node), at),
+        Act::Wipe(node) => say!("did.wipe", node = name(node), at),
         Act::Pause(node) => say!("did.pause", node = name(node), at),
         Act::Resume(node) => say!("did.resume", node = name(node), at),
         Act::SetClock(node, reading) => {

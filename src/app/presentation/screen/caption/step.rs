@@ -94,9 +94,12 @@ impl Steps<'_> {
         };
         let acts = self.actions().filter(is_own).map(|action| &action.act);
         let is_told = |act: &Act| match act {
-            Act::Crash(_) | Act::Restart(_) | Act::Pause(_) | Act::Resume(_) | Act::SetClock(..) => {
-                !sentences.is_empty()
-            }
+            Act::Crash(_)
+            | Act::Restart(_)
+            | Act::Wipe(_)
+            | Act::Pause(_)
+            | Act::Resume(_)
+            | Act::SetClock(..) => !sentences.is_empty(),
             Act::Drop(_) => loss.is_some(),
             _ => false,
         };

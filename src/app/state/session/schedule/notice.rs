@@ -15,7 +15,7 @@ impl Source<'_> {
         let name = |node: &NodeId| self.trace.shown_name(*node);
         let action = match act {
             Act::Crash(node) => say!("edits.undone.crash", node = name(node)),
-            Act::Restart(node) => say!("edits.undone.restart", node = name(node)),
+            Act::Restart(node) | Act::Wipe(node) => say!("edits.undone.restart", node = name(node)),
             Act::Pause(node) => say!("edits.undone.pause", node = name(node)),
             Act::Resume(node) => say!("edits.undone.resume", node = name(node)),
             Act::SetClock(node, _) => say!("edits.undone.clock", node = name(node)),

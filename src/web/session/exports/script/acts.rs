@@ -40,6 +40,7 @@ pub(super) fn read(value: &JsValue) -> Result<Act, String> {
         "crash" => Act::Crash(act.node("node")?),
         "crash-after" => Act::CrashAfter(act.node("node")?, act.natural("commands", u16::MAX.into())? as u16),
         "restart" => Act::Restart(act.node("node")?),
+        "wipe" => Act::Wipe(act.node("node")?),
         "pause" => Act::Pause(act.node("node")?),
         "resume" => Act::Resume(act.node("node")?),
         "set-clock" => Act::SetClock(act.node("node")?, WallReading(act.number("wall_ns")? as i64)),

@@ -58,7 +58,9 @@ pub(in crate::logic::lab) fn list(model: &Model) -> Vec<Question> {
 fn position_before(model: &Model, trace: &Trace, dot: &Dot, input: EventId) -> Option<Position> {
     let turn = trace.turn_of(input);
     // The user's restart is no turn of its own.
-    let is_restart = |it: &Action| it.after_turn == turn && it.act == Act::Restart(dot.node);
+    let is_restart = |it: &Action| {
+        it.after_turn == turn && [Act::Restart(dot.node), Act::Wipe(dot.node)].contains(&it.act)
+    };
     if trace.kind(input) == EventKind::Restart
         && let Some(actions) = model.engine().tape().actions().iter().position(is_restart)
     {

@@ -6,9 +6,9 @@ use crate::base::{Duration, Ratio};
 
 /// What senders and receivers do to protect their messages. The default does nothing.
 ///
-/// The safeguards of all enabled faults are combined, and apply to every message between two nodes.
+/// The defences of all enabled faults are combined, and apply to every message between two nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Safeguards {
+pub struct Defences {
     /// How long a sender waits for an acknowledgement before it resends a message, which it does at most five
     /// times. `None` if nothing is acknowledged or resent.
     pub resend_after: Option<Duration>,
@@ -25,7 +25,7 @@ pub struct Safeguards {
     pub acknowledgement_loss: Ratio,
 }
 
-/// The names under which a trace records the work of [`Safeguards`]. A run's hash covers them.
+/// The names under which a trace records the work of [`Defences`]. A run's hash covers them.
 pub mod fates {
     /// The sender sent another copy of the message, because it had no acknowledgement.
     pub const RESENT: &str = "resent";

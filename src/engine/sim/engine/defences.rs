@@ -1,23 +1,23 @@
-//! Applies the faults' [`Safeguards`](super::super::Safeguards): tags, acknowledges and resends messages, and
+//! Applies the faults' [`Defences`](super::super::Defences): tags, acknowledges and resends messages, and
 //! decides which arrivals reach a program.
 //!
 //! None of this records an event. A resend is a copy of the original message, and an acknowledgement is only an
-//! entry in that message's history. Must not depend on which fault asks for a safeguard.
+//! entry in that message's history. Must not depend on which fault asks for a defence.
 
+use super::super::defences::fates;
 use super::super::network::Delivery;
 use super::super::network::transport::{Arrival, GIVEN_UP, MAX_RESENDS, Policy, Transport, Unacknowledged};
 use super::super::packet::{FateEntry, FateUnit, Outcome, Packet};
-use super::super::safeguards::fates;
 use super::{Engine, Pending, State};
 use crate::base::{Cause, Chance, Duration, MessageId, NodeId, TrueTime};
 
 impl Engine {
-    /// Collects the safeguards of the enabled faults, after one of them has changed.
-    pub(super) fn update_safeguards(&mut self) {
+    /// Collects the defences of the enabled faults, after one of them has changed.
+    pub(super) fn update_defences(&mut self) {
         let mut policy = Policy::default();
         for (setting, fault) in self.setup.faults.iter().zip(&self.state.faults) {
             if let Some(rule) = &fault.rule {
-                policy.add(setting.entry.id, rule.safeguards());
+                policy.add(setting.entry.id, rule.defences());
             }
         }
         self.state.tag_bytes = policy.tag_bytes();
@@ -145,7 +145,7 @@ impl Engine {
         self.state.schedule_waiting(pair);
     }
 
-    /// Passes a message that has reached a running node through that node's safeguards. Returns the message if
+    /// Passes a message that has reached a running node through that node's defences. Returns the message if
     /// the program gets it now.
     #[cold]
     pub(super) fn admit(&mut self, delivery: Delivery) -> Option<Delivery> {
