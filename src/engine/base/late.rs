@@ -40,7 +40,7 @@ impl<T: Copy> Late<T> {
 }
 
 /// Defines a [`Late`] constant, and the function with which a chunk registers its value. The calling package needs
-/// the feature `split`. A test fails until a function in `src/app/logic/split_points.rs` makes the registration.
+/// the feature `split`. A test fails until a function in `src/app/presentation/split_points.rs` makes the registration.
 #[macro_export]
 macro_rules! late {
     ($(

@@ -63,7 +63,7 @@ impl IsolatedNode {
     /// # Panics
     /// Panics if there is no such node.
     pub fn new(setup: &Setup, id: NodeId) -> Self {
-        let node = Node::of(setup, id);
+        let node = setup.node(id);
         Self { id, node, chance: Chance::new(setup.seed, "program") }
     }
 

@@ -160,7 +160,7 @@ pub(crate) struct Node {
     /// act them out.
     pub(crate) treason: Vec<PlannedFault>,
     /// The IDs of the safeguards that the program leaves out.
-    struck: Option<std::sync::Arc<[String]>>,
+    pub(crate) struck: Option<std::sync::Arc<[String]>>,
     /// How often one of them would have applied. No hash covers this.
     pub(crate) overruled: u32,
 }
@@ -190,16 +190,6 @@ impl Node {
             struck: None,
             overruled: 0,
         }
-    }
-
-    /// Creates node `id` of `setup`, with the disk that the script gives it.
-    pub(crate) fn of(setup: &super::Setup, id: NodeId) -> Self {
-        let mut node = Self::new(&setup.nodes[id.index()], (setup.spawn)(id));
-        node.struck.clone_from(&setup.script.struck);
-        for (_, key, value) in setup.script.disks.iter().filter(|it| it.0 == id) {
-            node.persist(key, value);
-        }
-        node
     }
 
     /// Runs the program's handler for one input, and collects its commands in `outbox` without executing

@@ -106,6 +106,7 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/faults/fates.rs", ""),
     ("src/engine/sim/defences.rs", ""),
     ("src/engine/sim/engine/defences.rs", "node down"),
+    ("src/engine/sim/tape.rs", "restart without disk"),
     ("src/diagram/instruments/history/calls/traffic.rs", "held back"),
     ("src/diagram/instruments/history/calls/traffic.rs", "node down"),
     ("src/diagram/overlays/fault_signs.rs", "rate limit"),

@@ -6,11 +6,11 @@ use std::fmt;
 use lightcone_words::translated;
 
 use super::super::fault::FaultEntry;
-use super::super::node::NodeSpec;
+use super::super::node::{Node, NodeSpec};
 use super::super::program::Spawn;
 use super::super::script::Script;
 use super::super::topology::Topology;
-use crate::base::{Duration, Seed, TrueTime};
+use crate::base::{Duration, NodeId, Seed, TrueTime};
 
 /// Resource limits for a run. Reaching one ends the run with an error message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,6 +54,16 @@ pub struct Setup {
 }
 
 impl Setup {
+    /// Creates the node `id`, with the disk that the script gives it.
+    pub(crate) fn node(&self, id: NodeId) -> Node {
+        let mut node = Node::new(&self.nodes[id.index()], (self.spawn)(id));
+        node.struck.clone_from(&self.script.struck);
+        for (_, key, value) in self.script.disks.iter().filter(|it| it.0 == id) {
+            node.persist(key, value);
+        }
+        node
+    }
+
     /// Returns the maximum number of nodes in a run: those of the scene plus those that faults can add.
     pub fn nodes_most(&self) -> usize {
         let brings = |fault: &&FaultSetting| (fault.entry.make)(&fault.dials).agent().is_some();

@@ -93,7 +93,6 @@ pub(crate) struct State {
 impl State {
     /// Creates the initial state, reusing the allocation of the empty `queue`.
     pub(crate) fn at_start(setup: &Setup, queue: Queue<Pending>) -> Self {
-        let node = |(id, _)| Node::of(setup, id);
         let fault = |fault: &FaultSetting| FaultState {
             rule: None,
             dials: fault.dials.clone(),
@@ -103,7 +102,7 @@ impl State {
             only: None,
         };
         Self {
-            nodes: NodeId::first(setup.nodes.len()).zip(&setup.nodes).map(node).collect(),
+            nodes: NodeId::first(setup.nodes.len()).map(|id| setup.node(id)).collect(),
             queue,
             faults: setup.faults.iter().map(fault).collect(),
             now: TrueTime::ZERO,
