@@ -39,6 +39,7 @@ mod state;
 
 pub use logic::address::link::{BadLink, Link};
 pub use logic::address::{link, route, shell, sketch, task_link};
+pub use logic::hand_in;
 pub use logic::imported_log::{log_counts, log_view};
 pub use logic::lab::{instrument, matrix};
 pub use logic::lesson::{
@@ -53,7 +54,6 @@ pub use logic::storage::saved::{BadSession, restore, restore_first_release, save
 pub use logic::storage::{keys as storage_keys, site};
 pub use logic::update::finder::{Found, found};
 pub use logic::update::network::{badge_of, tap_loses};
-pub use logic::{hand_in, split_points};
 pub use presentation::course::{planning, tiles};
 pub use presentation::lesson::{chapter, explanation, paper, recap};
 pub use presentation::picture::aids;
@@ -61,6 +61,7 @@ pub use presentation::picture::aids;
 pub use presentation::picture::staging::StagingCache;
 #[doc(inline)]
 pub use presentation::picture::{figure, judged, log_figure};
+pub use presentation::split_points;
 pub use presentation::{export, picture, screen};
 pub use state::comparing::run::ComparedRun;
 pub use state::comparing::spec::{Beside, CompareTarget, ComparedRunSource, ComparedRunSpec, MAX_BESIDE};

@@ -1,7 +1,7 @@
 //! The middle floor: the code that changes the state, reads and writes its stored forms, and answers questions
 //! about it.
 //!
-//! It never imports the presentation. The two results that it needs from there come through `presenter`.
+//! It never imports the presentation. The few results that it needs from there come through `presenter`.
 
 pub(crate) mod address;
 pub(crate) mod comparing;
@@ -13,6 +13,5 @@ pub(crate) mod presenter;
 pub(crate) mod queries;
 pub(crate) mod sandbox;
 pub(crate) mod screens;
-pub mod split_points;
 pub(crate) mod storage;
 pub(crate) mod update;

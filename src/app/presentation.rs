@@ -8,3 +8,4 @@ pub(crate) mod lab;
 pub(crate) mod lesson;
 pub mod picture;
 pub mod screen;
+pub mod split_points;

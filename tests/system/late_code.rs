@@ -41,6 +41,17 @@ fn scene_is_unknown_only_once_all_scenes_have_loaded() {
 }
 
 #[test]
+fn program_with_a_workload_waits_for_its_rules_on_the_puzzles_screen() {
+    as_if_split(|| {
+        let waits = || ["// workload: cas", "// nodes: 3"].map(sandbox::awaits_workload_rules);
+        step();
+        assert_eq!(waits(), [true, false]);
+        lab();
+        assert_eq!(waits(), [false; 2]);
+    });
+}
+
+#[test]
 fn rules_load_with_the_panels() {
     as_if_split(|| {
         let missing = || ["raft", "no-such-protocol"].map(|id| rules::of(id).err());

@@ -12,6 +12,7 @@ mod instrument;
 mod interactive;
 pub mod judged;
 mod kind;
+pub(crate) mod loaded;
 pub mod log_figure;
 mod own_vectors;
 mod pins;
@@ -124,8 +125,10 @@ impl PictureCache {
         // An exported picture has no panel beside it, and so keeps its cards.
         staging.hides_cards = view.stack != Stack::Alone || !self.is_still && panel::is_shown(model);
         staging.spotlight = spotlight::of(model, view, &model.broken(), &mut self.timers);
-        let shot =
-            self.preview.as_mut().and_then(|it| it.stage(model, view, self.rows.as_ref(), &mut staging));
+        let shot = match (&mut self.preview, loaded::PREVIEWER.get()) {
+            (Some(preview), Ok(code)) => (code.stage)(preview, model, view, self.rows.as_ref(), &mut staging),
+            _ => None,
+        };
         staging.extends_axis = shot.is_some() && view.stack == Stack::Alone;
         let view = &self.glided(model, view, shot.as_ref(), &mut staging);
         self.name_difference(model, &mut staging);
@@ -174,13 +177,20 @@ impl PictureCache {
 
     /// Returns `view` with the window and lanes that suit the open protocol's run, if there is one.
     fn framed(&mut self, model: &Model, view: &View) -> View {
-        self.preview = protocol::Preview::of(model, self.preview.take());
-        if let Some(preview) = &mut self.preview {
-            preview.shared_axis.clone_from(&self.shared_axis);
-        }
-        let view = self.preview.as_ref().map_or_else(|| view.clone(), |preview| preview.framed(model, view));
+        self.update_preview(model);
+        let view = match (&mut self.preview, loaded::PREVIEWER.get()) {
+            (Some(preview), Ok(code)) => {
+                preview.shared_axis.clone_from(&self.shared_axis);
+                (code.framed)(preview, model, view)
+            }
+            _ => view.clone(),
+        };
         self.update_rows(model, &view);
         view
+    }
+
+    fn update_preview(&mut self, model: &Model) {
+        self.preview = loaded::PREVIEWER.get().ok().and_then(|code| (code.of)(model, self.preview.take()));
     }
 
     /// Returns `view` with the range that is shown on the way to `target`, and gives `staging` its scale.

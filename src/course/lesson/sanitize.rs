@@ -3,10 +3,21 @@
 //! Only elements produced by Markdown syntax are allowed. Raw HTML is escaped, and links must be `http`,
 //! `https` or a named route within the page. Must not depend on lessons.
 
+use lightcone_engine::late;
 use pulldown_cmark::{CodeBlockKind, CowStr, Event, Options, Parser, Tag, TagEnd, html};
 
 /// A Markdown event and its byte offset in the source.
 pub type Piece<'t> = (Event<'t>, usize);
+
+late! {
+    const PARSE_MARKDOWN: Late<fn(&str, Options) -> Vec<Piece<'_>>> = parse;
+    pub fn provide_parser;
+}
+
+/// Returns whether the parser has loaded. The Lab's first download lacks it, and all text is plain until then.
+pub fn has_parser() -> bool {
+    PARSE_MARKDOWN.get().is_ok()
+}
 
 /// Parses Markdown into sanitised events.
 pub fn marked(text: &str) -> Vec<Piece<'_>> {
@@ -16,6 +27,13 @@ pub fn marked(text: &str) -> Vec<Piece<'_>> {
 /// Parses Markdown into sanitised events, with the extensions in `options` enabled. Lessons use no
 /// extensions.
 pub fn marked_with(text: &str, options: Options) -> Vec<Piece<'_>> {
+    match PARSE_MARKDOWN.get() {
+        Ok(parse) => parse(text, options),
+        Err(_) => vec![(Event::Text(text.into()), 0)],
+    }
+}
+
+fn parse(text: &str, options: Options) -> Vec<Piece<'_>> {
     sanitised(Parser::new_ext(text, options).into_offset_iter().map(|(event, range)| (event, range.start)))
 }
 

@@ -60,6 +60,7 @@ pub use monitor::is_stuck;
 use monitor::{ALWAYS, AT_END};
 use sandbox_node::{MS, SandboxNode};
 use workload::referee::{LIVENESS_CLAIM, RULE};
+pub use workload::referee::{awaits_workload_rules, provide_workload_rules};
 use workload::workload_plan;
 
 /// The source of the sandbox's default program.

@@ -42,7 +42,8 @@ impl Draft {
     fn of(editor_id: &str, id: &str) -> Option<Self> {
         let stored = storage::setting(&family(editor_id).of(id))?;
         let mut parts = stored.splitn(3, '\n');
-        let (at, editor_id, text) = (parts.next()?.parse().ok()?, parts.next()?, parts.next()?);
+        // The time is stored as an integer, and the parser of floats would add 10 KB to two screens.
+        let (at, editor_id, text) = (parts.next()?.parse::<u64>().ok()? as f64, parts.next()?, parts.next()?);
         Some(Self { id: id.to_owned(), at, editor_id: editor_id.to_owned(), text: text.to_owned() })
     }
 

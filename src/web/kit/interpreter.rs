@@ -14,6 +14,7 @@ use wasm_bindgen_futures::JsFuture;
 
 use crate::kit::judge;
 use crate::kit::loader::{self, Download};
+use crate::kit::split::SplitPoint;
 use crate::kit::words::say;
 
 /// The WebAssembly exports of `src/workers/judge.rs`.
@@ -81,6 +82,9 @@ pub(crate) fn forget_failure() {
 pub(crate) async fn admit(text: &str) -> Result<(), String> {
     if is_admitted(text) {
         return Ok(());
+    }
+    if sandbox::awaits_workload_rules(text) {
+        SplitPoint::Lab.load().await;
     }
     // The worker may already be compiling this program.
     judge::when_free().await;

@@ -13,6 +13,7 @@ use web_sys::Response;
 
 use crate::kit::loader::Urgency;
 use crate::kit::prelude::*;
+use crate::kit::split::SplitPoint;
 use crate::kit::words::say;
 use crate::kit::{decoding, loader};
 
@@ -35,6 +36,13 @@ thread_local! {
     static KEPT: RefCell<BTreeMap<String, String>> = RefCell::default();
     /// The path and the reason of the last failure that leaves open whether the requested file exists.
     static OUTAGE: RefCell<Option<(String, String)>> = const { RefCell::new(None) };
+}
+
+/// Waits until the Markdown parser has loaded.
+pub(crate) async fn load_parser() {
+    if !sanitize::has_parser() {
+        SplitPoint::Panels.load().await;
+    }
 }
 
 /// Fetches a text file by its path relative to the page, preferring its translation. A failed request is

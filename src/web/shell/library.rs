@@ -240,6 +240,7 @@ pub(crate) async fn course_of(
     if asked.is_empty() {
         return Course::default();
     }
+    texts::load_parser().await;
     let mut texts = Vec::new();
     for (id, text) in asked {
         texts.extend(text.await.ok().and_then(|text| Some((id, text.as_string()?))));

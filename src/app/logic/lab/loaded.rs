@@ -1,15 +1,18 @@
 //! The code that only the Lab needs, although every screen's `Model` can reach it. A direct call would add that code to
 //! a lesson's download.
 
+use lightcone_course::protocols::{Property, Scenario};
+use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::{EventId, MessageId};
 use lightcone_engine::late;
 
 use super::rules::predict::questions;
 use super::rules::{self, Explanation};
-use super::{drawing, effect};
-use crate::Model;
+use super::{drawing, effect, fit, safeguards};
 use crate::logic::lesson::protocol_task;
+use crate::logic::queries::Caption;
 use crate::state::lab::predict::Question;
+use crate::{Model, Msg};
 
 /// The functions that describe the effect of a change, for a run's caption and picture.
 #[derive(Clone, Copy)]
@@ -18,13 +21,25 @@ pub(super) struct Effects {
     pub note: fn(&Model) -> Option<&'static str>,
     pub named_message: fn(&Model) -> Option<MessageId>,
     pub of_drawing: fn(&Model) -> Vec<drawing::Sentence>,
+    pub headline_of_drawing: fn(&Model) -> Option<Caption>,
 }
 
-/// The functions that read the explaining replay.
+/// Flips a switch as the Lab does, or as a lesson does if the Lab's code has not loaded.
+pub fn flip(model: &mut Model, fault: &str, held: bool) {
+    match FLIP.get() {
+        Ok(flip) => flip(model, fault, held),
+        Err(_) => model.dispatch(Msg::Assume(fault.to_owned(), held)),
+    }
+}
+
+/// The functions that need the rules.
 #[derive(Clone, Copy)]
 pub(super) struct Explainer {
     pub explain: fn(&Model, EventId) -> Option<Explanation>,
     pub questions: fn(&Model) -> Vec<Question>,
+    pub reviewed_scenario: fn(&Model) -> Option<&'static Scenario>,
+    pub cause: for<'p> fn(&Model, &'p [Property]) -> Option<safeguards::Blame<'p>>,
+    pub struck_start: fn(&Model) -> Option<RunSpec>,
 }
 
 late! {
@@ -33,11 +48,20 @@ late! {
         note: effect::note,
         named_message: effect::named_message,
         of_drawing: drawing::sentences,
+        headline_of_drawing: drawing::headline,
     };
     pub fn provide_effects;
 
-    pub(super) const EXPLAINER: Late<Explainer> =
-        Explainer { explain: |model, event| rules::replay(model)?.explain(event), questions: questions::list };
+    const FLIP: Late<fn(&mut Model, &str, bool)> = fit::flip;
+    pub fn provide_fitting;
+
+    pub(super) const EXPLAINER: Late<Explainer> = Explainer {
+        explain: |model, event| rules::replay(model)?.explain(event),
+        questions: questions::list,
+        reviewed_scenario: safeguards::reviewed_scenario,
+        cause: safeguards::cause,
+        struck_start: safeguards::struck_start,
+    };
     pub fn provide_explainer;
 
     /// The code of the lesson steps that run a protocol.

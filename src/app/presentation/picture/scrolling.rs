@@ -27,7 +27,7 @@ impl PictureCache {
         if !scrolls(model) {
             return None;
         }
-        self.preview = super::protocol::Preview::of(model, self.preview.take());
+        self.update_preview(model);
         // The healthy run has every label, so a fault never narrows the picture.
         let trace = model.ghost().map_or(self.preview.as_ref()?.trace(), |(healthy, _)| healthy);
         let width = Rows::width(trace, available);

@@ -18,6 +18,7 @@ pub(super) fn sheet(page: Page) -> Vec<El> {
     let text = el("div").class("prose about");
     let shown = text.clone();
     spawn_local(async move {
+        texts::load_parser().await;
         match texts::fetch(&format!("faults/{}.md", entry.id)).await {
             Ok(text) => shown.html(&texts::html(&text)),
             Err(why) => shown.text(&format!("{why}.")),

@@ -43,13 +43,18 @@ pub(crate) fn sheet(page: Page) -> Vec<El> {
     vec![head("palette", say!("palette.title")), body.on("keydown", |event: KeyboardEvent| on_key(&event))]
 }
 
+fn option(name: &str, msg: &Msg) -> El {
+    let button = close_button("quiet", name);
+    if let Msg::Scene(id) = msg { button.attr("value", id) } else { button }
+}
+
 fn line(page: Page, command: Command) -> Option<El> {
     match command {
         Command::Dial(name) => switches::named_control(page, &name),
-        Command::Send(name, msg) => Some(close_button("quiet", &name).on("click", move |_: Event| {
+        Command::Send(name, msg) => Some(option(&name, &msg).on("click", move |_: Event| {
             match &msg {
                 Msg::Scene(id) => page.change(|model| lightcone_app::lab::choose(model, id)),
-                Msg::Assume(id, held) => page.act(|model| lightcone_app::lab::fit::flip(model, id, *held)),
+                Msg::Assume(id, held) => page.act(|model| lightcone_app::lab::loaded::flip(model, id, *held)),
                 _ => page.send(msg.clone()),
             }
             if let Msg::Select(Selection::Event(event)) = msg {

@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use lightcone_engine::base::{EventId, NodeId};
+use lightcone_engine::late;
 use lightcone_engine::sim::{Act, Engine, Halt, Monitor, Observed, Trace};
 
 use super::super::monitor::MAX_STEPS;
@@ -11,9 +12,9 @@ use super::super::source::Source;
 use super::super::story::{Ending, strip_assert_boilerplate};
 use super::calls::{self, Call};
 use super::client::{Client, Phase};
-use super::liveness;
 use super::rules::{self, Finding, Undecided};
 use super::workload_plan::WorkloadPlan;
+use super::{Rule, liveness};
 use crate::scenes::RunSpec;
 
 /// The ID of the safety claim: all replies satisfy the workload's rule.
@@ -194,6 +195,19 @@ impl Monitor for Referee {
     }
 }
 
+type CheckRule = fn(Rule, &[Call], usize) -> Result<Option<Finding>, Undecided>;
+
+late! {
+    /// Includes the checker of linearizability, which the built-in puzzles need not download.
+    const CHECK_RULE: Late<CheckRule> = rules::check;
+    pub fn provide_workload_rules;
+}
+
+/// Returns whether the program `text` may have a workload whose rules have not loaded. It must then not run yet.
+pub fn awaits_workload_rules(text: &str) -> bool {
+    CHECK_RULE.get().is_err() && text.contains("workload")
+}
+
 /// Checks safety, and liveness if `owes` is true, at a client's latest `event`. Returns the violated claim's
 /// ID and the details.
 fn finding(
@@ -204,7 +218,11 @@ fn finding(
     owes: bool,
 ) -> Result<Option<(&'static str, Finding)>, Undecided> {
     let new = calls.iter().position(|call| call.answered == Some(event));
-    let checked = new.map_or(Ok(None), |new| rules::check(timetable.workload.rule, calls, new));
+    let checked = match (new, CHECK_RULE.get()) {
+        (None, _) => Ok(None),
+        (Some(new), Ok(check)) => check(timetable.workload.rule, calls, new),
+        (Some(_), Err(_)) => Err(Undecided),
+    };
     if let Ok(Some(broken)) = checked {
         return Ok(Some((RULE, broken)));
     }
