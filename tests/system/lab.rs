@@ -117,7 +117,7 @@ fn play(model: &mut Model, mut look: impl FnMut(&Model)) -> u32 {
 }
 
 #[test]
-fn menu_lists_each_scene_and_lesson_exactly_once() {
+fn menu_lists_each_scene_and_lesson_once_unless_a_card_shows_it() {
     let groups = menu::groups(&Model::new(scenes::OPENING));
     let ids: Vec<&str> = groups.iter().flat_map(|(_, entries)| entries).map(|(id, _)| id.as_str()).collect();
     let mut all: BTreeSet<_> =
@@ -125,15 +125,30 @@ fn menu_lists_each_scene_and_lesson_exactly_once() {
     // `delivery` stays in the menu as a lesson that runs sandbox programs. The other legacy scenes have been
     // replaced.
     all.retain(|id| !scenes::is_legacy(id) || *id == "delivery");
+    for id in menu::REPEATS {
+        assert!(all.remove(id), "{id}");
+    }
     assert!(open_from_menu("delivery", false).program().is_some());
     assert_eq!((ids.len(), ids.iter().copied().collect()), (all.len(), all));
     for id in ids {
         let model = open_from_menu(id, false);
-        // The opening scene, `debris`, shows its complete run instead of playing it.
-        assert!(model.is_moving() == (id != "debris") && !model.trace().is_empty(), "{id}");
+        assert!(model.is_moving() && !model.trace().is_empty(), "{id}");
         assert_ne!(screen::caption(&model).text, "Nothing has happened yet.", "{id}");
         assert_eq!(menu::chosen(&model), id);
         assert_eq!(model.program() == Some(scenes::sandbox::DEFAULT), id == "sandbox", "{id}");
+    }
+}
+
+#[test]
+fn title_says_that_a_lessons_program_is_wrong_on_purpose() {
+    assert_eq!(menu::title(&open_from_menu("chain", true)), "Chain replication, with a deliberate flaw");
+    assert!(!menu::title(&open_from_menu("traitor", true)).contains("flaw"));
+    for (lesson, ids) in menu::FLAWED_STEPS {
+        let steps = &crate::course::lesson(lesson).steps;
+        for id in *ids {
+            let run = steps.iter().find(|it| it.id == *id).and_then(|it| it.run.as_ref());
+            assert!(run.is_some_and(|it| it.spec.program().is_some()), "{lesson}/{id}");
+        }
     }
 }
 
@@ -410,7 +425,7 @@ fn diagram_of_a_lesson_program_shows_timestamps_of_the_selected_clock_type() {
     let mut model = open_from_menu("constellation", true);
     assert_eq!(
         (menu::title(&model).as_str(), clock::choices(&model).chosen.as_str()),
-        ("Clocks on four satellites", "")
+        ("Clocks on four satellites, with a deliberate flaw", "")
     );
     assert!(screen::exceptions(&model).iter().any(|(_, says)| says.contains("Orion's clock")));
     clock::choose(&mut model, "vector".to_owned());

@@ -116,7 +116,9 @@ fn a_protocol_keeps_the_title_of_its_card_and_starts_with_offered_settings() {
         assert!(settings::is_normal_latency(&model, "latency"), "{}", heading.id);
         for setting in &protocol::current(&model).unwrap().settings {
             let options = settings::choices(&model, setting).options;
-            assert_eq!(options.len(), setting.choices.len(), "{}", setting.name);
+            // The three replicas of the healthy start allow no larger quorum.
+            let is_quorum = ["two-questions.reads", "two-questions.writes"].contains(&setting.name);
+            assert_eq!(options.len(), if is_quorum { 3 } else { setting.choices.len() }, "{}", setting.name);
         }
     }
 }

@@ -1,5 +1,6 @@
-//! The Lab's gallery: a card for each protocol, and a menu of all scenes and lessons in course order.
+//! The Lab's gallery: a card for each protocol, and a menu of the other scenes and lessons in course order.
 
+use lightcone_course::lesson::Task;
 use lightcone_course::lesson::syllabus::{self, Part, Topic};
 use lightcone_course::{protocols, scenes};
 use lightcone_words::{say, translate};
@@ -12,9 +13,39 @@ use crate::logic::queries::subject::Subject;
 use crate::state::titles;
 
 /// IDs of the scenes in the menu's first group.
-const FEATURED: [&str; 6] = ["debris", "clock-sync", "telemetry", "logical-clocks", "shop", "thruster"];
+const FEATURED: [&str; 3] = ["clock-sync", "telemetry", "logical-clocks"];
 /// IDs of the scenes listed directly after the featured ones, even if a lesson uses them.
-const UNGUIDED: [&str; 2] = ["switches", "sandbox"];
+const UNGUIDED: [&str; 1] = ["sandbox"];
+/// IDs of the scenes and lessons that the menu omits, because a card or the front page shows the same system.
+pub const REPEATS: &[&str] = &[
+    "thruster",
+    "failover",
+    "answer-first",
+    "audit",
+    "ghost",
+    "two-questions",
+    "in-doubt",
+    "raft",
+    "raft-votes",
+    "raft-commit",
+    "raft-bugs",
+    "raft-partial",
+    "ntp",
+    "gossip",
+    "crdts",
+    "paxos",
+    "debris",
+    "shop",
+    "switches",
+];
+/// The lessons' steps whose program is wrong on purpose, apart from those that ask the learner to fix or break it.
+pub const FLAWED_STEPS: &[(&str, &[&str])] = &[
+    ("chain", &["lose-seven"]),
+    ("code-reading", &["power-cut", "endless", "length"]),
+    ("delivery", &["crash", "commit-first"]),
+    ("five-outcomes", &["fallacy", "claim"]),
+    ("promises", &["back-in-time", "no-wait"]),
+];
 
 /// The value of [`chosen`] while a protocol is open. The protocol's own ID may also be that of a scene.
 const PROTOCOL: &str = "protocol";
@@ -57,26 +88,21 @@ pub fn groups(model: &Model) -> Vec<Group> {
     let unguided = unguided.map(|scene| (scene.id.to_owned(), name(scene).to_owned()));
     groups.insert(0, (say!("controls.free-play"), unguided.chain(rest).collect()));
     groups.insert(0, featured());
-    for (id, name) in groups.iter_mut().flat_map(|(_, entries)| entries) {
-        if let Some(scene) = scenes::find(id) {
-            *name = scenes::RunSpec::of(scene).title_with_omission(name);
-        }
+    for (_, entries) in &mut groups {
+        entries.retain(|(id, _)| !REPEATS.contains(&id.as_str()));
     }
+    groups.retain(|(_, entries)| !entries.is_empty());
     groups
 }
 
-/// Returns the gallery's cards: the user's drawing, the satellites, the shop and the protocols.
+/// Returns the gallery's cards: the user's drawing, the satellites and the protocols.
 pub fn cards(model: &Model) -> Vec<Card> {
-    let examples = [
-        (&scenes::debris::SCENE, say!("lab.satellites-summary")),
-        (scenes::OF_LAB, say!("lab.shop-summary")),
-    ];
-    let examples = examples.map(|(scene, summary)| Card {
-        id: scene.id,
-        title: name(scene),
-        summary,
-        is_current: chosen(model) == scene.id,
-    });
+    let satellites = Card {
+        id: scenes::debris::ID,
+        title: name(&scenes::debris::SCENE),
+        summary: say!("lab.satellites-summary"),
+        is_current: chosen(model) == scenes::debris::ID,
+    };
     let current = model.run_heading().map(|heading| heading.id);
     let card = |heading: &protocols::Heading| Card {
         id: heading.id,
@@ -85,7 +111,7 @@ pub fn cards(model: &Model) -> Vec<Card> {
         is_current: current == Some(heading.id),
     };
     let drawing = protocols::heading(scenes::drawing::ID).map(card);
-    drawing.into_iter().chain(examples).chain(protocols::headings().iter().map(card)).collect()
+    drawing.into_iter().chain([satellites]).chain(protocols::headings().iter().map(card)).collect()
 }
 
 /// Returns the URL fragment that opens the card `id`.
@@ -103,6 +129,7 @@ fn name(scene: &'static scenes::Scene) -> &'static str {
         "clock-sync" => say!("lab.four-satellites"),
         "telemetry" => say!("lab.all-satellites"),
         "switches" => say!("lab.shop"),
+        "debris" | "shop" | "thruster" => titles::scene(scene),
         id if FEATURED.contains(&id) || UNGUIDED.contains(&id) => titles::scene(scene),
         // The menu lists a lesson's main scene under the lesson's topic.
         id if id == scene.lesson_id() => {
@@ -117,10 +144,25 @@ pub fn title(model: &Model) -> String {
     match Subject::of(model).scene() {
         Some(scene) if !model.features().is_standalone => {
             let name = shown_lesson(model).map_or_else(|| name(scene), titles::term);
-            model.session.spec().title_with_omission(name)
+            let title = model.session.spec().title_with_omission(name);
+            if is_flawed(model) { say!("lab.flawed", title) } else { title }
         }
         _ => model.title().to_owned(),
     }
+}
+
+/// Returns whether the run has a bug that a lesson has put there on purpose.
+fn is_flawed(model: &Model) -> bool {
+    let Some(program) = model.program() else {
+        return !model.session.spec().struck().is_empty();
+    };
+    let Some(lesson) = model.guide().lesson(model.lesson_id()) else { return false };
+    let listed = FLAWED_STEPS.iter().find(|it| it.0 == model.lesson_id()).map_or(&[][..], |it| it.1);
+    lesson.steps.iter().any(|step| {
+        let is_about_flaw =
+            matches!(step.task, Task::Mend(_) | Task::Puzzle(_)) || listed.contains(&step.id.as_str());
+        is_about_flaw && step.run.as_ref().is_some_and(|run| run.spec.program() == Some(program))
+    })
 }
 
 /// Returns the ID of the selected menu entry.
