@@ -44,6 +44,7 @@ pub(crate) enum Command {
         file: Option<PathBuf>,
     },
     Search(Box<search::SearchCommand>),
+    SearchProtocol(Box<search::protocol::ProtocolSearch>),
     Matrix(Box<matrix::MatrixCommand>),
     Import(import::ImportCommand),
     Draw(draw::DrawCommand),
@@ -100,6 +101,7 @@ impl Command {
                     order.execute(out, err)
                 })
             }
+            Self::SearchProtocol(order) => order.execute(out, err),
             Self::Matrix(order) => order.execute(out, err),
             Self::Import(order) => order.execute(out, err),
             Self::Draw(order) => order.execute(out, err),
@@ -277,12 +279,21 @@ struct SweepArgs {
 
 #[derive(Debug, Args)]
 struct SearchArgs {
-    /// Id of a searchable simulation, such as ghost
-    #[arg(required_unless_present = "program")]
+    /// Id of a protocol or a searchable simulation, such as paxos or ghost
+    #[arg(required_unless_present_any = ["program", "link"])]
     scene: Option<String>,
+    /// Search from a protocol's address, which includes the settings, the start and the user's commands
+    #[arg(long, value_name = "LINK", conflicts_with_all = ["scene", "program", "preset", "assume", "dial"])]
+    link: Option<String>,
+    /// Break only this property of a protocol, given by its name or id
+    #[arg(long, value_name = "NAME")]
+    property: Option<String>,
+    /// Stop searching a protocol after this many runs (default: the protocol's own limit)
+    #[arg(long, value_name = "N", allow_negative_numbers = true)]
+    runs: Option<String>,
     #[command(flatten)]
     settings: SettingArgs,
-    /// Random seed for the faults injected into a program (default: 1)
+    /// Random seed for the faults injected into a program or a protocol (default: 1)
     #[arg(long, value_name = "N", allow_negative_numbers = true)]
     seed: Option<String>,
     /// Stop searching a program after this many steps (turns), summed over all runs (default: 300000)
@@ -371,6 +382,18 @@ impl CliCommand {
                 let batch = Box::new(Batch { spec, protocol, seeds: values::seeds(&seeds)? });
                 Ok(Command::Warn(warnings, Box::new(Command::Sweep { batch, json, file: settings.program })))
             }
+            Self::Search(args)
+                if args.link.is_some()
+                    || args.scene.as_deref().and_then(crate::protocols::heading).is_some() =>
+            {
+                args.check_protocol()
+            }
+            Self::Search(SearchArgs { property: Some(_), .. } | SearchArgs { runs: Some(_), .. }) => {
+                Err(CliError::Refused(
+                    "--property and --runs apply only to a protocol, such as paxos; leave them out"
+                        .to_owned(),
+                ))
+            }
             Self::Search(SearchArgs {
                 scene,
                 settings,
@@ -382,6 +405,7 @@ impl CliCommand {
                 orders,
                 moves,
                 prove,
+                ..
             }) => {
                 scene.as_deref().map_or(Ok(()), search::check_scene)?;
                 let spec = settings.spec(scene.as_deref(), seed.as_deref())?;
@@ -411,6 +435,24 @@ impl CliCommand {
             Self::Lint(order) => Ok(Command::Lint(order)),
             Self::Words(order) => Ok(Command::Words(order)),
         }
+    }
+}
+
+impl SearchArgs {
+    fn check_protocol(self) -> Result<Command, CliError> {
+        if self.prove || self.all_steps || self.turns.is_some() {
+            let why = "--prove, --all-steps and --turns do not apply to a protocol's random search; limit it with --runs";
+            return Err(CliError::Refused(why.to_owned()));
+        }
+        let (spec, protocol) = match &self.link {
+            Some(text) => search::protocol::read_address(text)?,
+            None => self.settings.protocol_or_scene(self.scene.as_deref(), None)?,
+        };
+        let warnings = self.settings.run_warnings(&spec);
+        let options = [self.property, self.seed, self.runs];
+        let question = search::protocol::question(protocol, spec, options.each_ref().map(Option::as_deref))?;
+        let search = search::protocol::ProtocolSearch { question, json: self.json, svg: self.svg };
+        Ok(Command::Warn(warnings, Box::new(Command::SearchProtocol(Box::new(search)))))
     }
 }
 

@@ -3,6 +3,7 @@
 
 mod calls;
 mod orders;
+pub(crate) mod protocol;
 
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -133,8 +134,10 @@ pub(crate) fn turns(spec: &RunSpec, has_seed: bool, text: Option<&str>) -> Resul
 }
 
 fn unsearchable(id: &str) -> CliError {
-    let ids: Vec<&str> =
-        scenes::ALL.iter().filter(|it| searcher::is_searchable(it)).map(|it| it.id).collect();
+    let protocols =
+        Vec::from_iter(lightcone_course::protocols::headings().iter().map(crate::protocols::name));
+    let scenes = scenes::ALL.iter().filter(|it| searcher::is_searchable(it)).map(|it| it.id);
+    let ids = Vec::from_iter(scenes.chain(protocols.iter().map(String::as_str)));
     CliError::Refused(format!("{id:?} is not a searchable simulation; {}", names::advice(id, &ids)))
 }
 

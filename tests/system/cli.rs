@@ -26,6 +26,7 @@ mod refused;
 mod review;
 mod run;
 mod search;
+mod search_protocol;
 mod serve;
 pub mod shell;
 mod sweep;

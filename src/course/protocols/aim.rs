@@ -17,10 +17,23 @@ pub struct Aim {
     lose: Option<Pick>,
     /// The send of the message to alter, and the value of `secure.byte`.
     alter: Option<(Pick, u8)>,
+    /// The groups of nodes of which some may stay crashed without blocking the protocol.
+    tolerated: Vec<(Share, Vec<&'static str>)>,
+    search_runs: Option<u64>,
 }
 
+#[derive(Clone, Copy, Debug)]
+enum Share {
+    Minority,
+    One,
+    Any,
+}
+
+/// The default budget of a search. Most protocols make this many runs in a few seconds.
+const SEARCH_RUNS: u64 = 40_000;
+
 impl Aim {
-    pub(super) const KEYS: [&'static str; 3] = ["clients", "lose", "alter"];
+    pub(super) const KEYS: [&'static str; 5] = ["clients", "lose", "alter", "tolerates", "search runs"];
 
     /// Reads a line with one of [`Self::KEYS`].
     pub(super) fn read(
@@ -32,6 +45,20 @@ impl Aim {
         const FORM: &str = "write `alter: EVENT | BYTE`, as in `alter: send \"yes\" | 1`";
         match key {
             "clients" => self.clients = node_ids(run, value)?,
+            "tolerates" => {
+                let (share, nodes) = match value.split_once(" of ") {
+                    Some(("a minority", nodes)) => (Share::Minority, nodes),
+                    Some(("one", nodes)) => (Share::One, nodes),
+                    Some(("any", nodes)) => (Share::Any, nodes),
+                    _ => {
+                        return Err("write `tolerates: a minority of NODES`, `one of` or `any of`".to_owned());
+                    }
+                };
+                self.tolerated.push((share, node_ids(run, nodes)?));
+            }
+            "search runs" => {
+                self.search_runs = Some(value.parse().map_err(|_| "write `search runs: 15000`")?);
+            }
             "lose" => self.lose = Some(reader.pick(value)?),
             _ => {
                 let (event, byte) = value.split_once(" | ").ok_or(FORM)?;
@@ -49,6 +76,29 @@ impl Aim {
     /// Returns whether faults should spare `node`.
     pub fn is_client(&self, trace: &Trace, node: NodeId) -> bool {
         self.clients.contains(&trace.name(node))
+    }
+
+    /// Returns the default number of runs that a search for a failure tries.
+    pub fn search_runs(&self) -> u64 {
+        self.search_runs.unwrap_or(SEARCH_RUNS)
+    }
+
+    /// Returns whether the protocol claims to make progress while the nodes `down` stay crashed.
+    pub(super) fn tolerates(&self, trace: &Trace, down: &[NodeId]) -> bool {
+        down.iter().all(|node| {
+            self.tolerated.iter().any(|(share, group)| {
+                let is_member = |node: &NodeId| group.contains(&trace.name(*node));
+                let crashed = down.iter().copied().filter(is_member).count();
+                is_member(node)
+                    && match share {
+                        Share::Minority => {
+                            2 * crashed < NodeId::first(trace.nodes()).filter(is_member).count()
+                        }
+                        Share::One => crashed == 1,
+                        Share::Any => true,
+                    }
+            })
+        })
     }
 
     /// Returns the message to lose, if the protocol names one and `trace` has it.

@@ -19,7 +19,7 @@ pub(super) enum Ending {
 }
 
 /// The times within which a run is watched.
-#[derive(Debug, Default)]
+#[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Settling {
     /// The time within which the protocol must settle, from the start or from the user's last action.
     pub deadline: Duration,
@@ -108,6 +108,19 @@ impl Protocol {
         engine.now()
     }
 
+    /// Returns the times within which `run` is watched. They are zero for a drawing.
+    pub(super) fn times(&self, run: &RunSpec) -> Settling {
+        match self.ending {
+            Ending::Settles(settling) => Settling { earliest_end: settling.earliest_end(run), ..settling },
+            Ending::RunsOut(_) => Settling::default(),
+        }
+    }
+
+    /// Returns whether no property is pending, and only background messages are in flight.
+    pub(super) fn is_settled(&self, run: &RunSpec, engine: &Engine) -> bool {
+        self.last_arrival(engine) == engine.now() && !self.is_pending(run, engine)
+    }
+
     fn is_pending(&self, run: &RunSpec, engine: &Engine) -> bool {
         let evidence = Evidence::new(engine, run, false);
         // Liveness properties are listed last, so this order usually saves the other checks.
@@ -125,6 +138,10 @@ impl Protocol {
 }
 
 impl Settling {
+    fn earliest_end(&self, run: &RunSpec) -> TrueTime {
+        if run.dials().is_empty_run() { TrueTime::ZERO } else { self.earliest_end }
+    }
+
     /// Returns the deadline of `run` if nothing more can happen in `engine` before it. The time is truncated to three
     /// significant digits, as on the axis. A simulation that stops earlier has not missed its deadline.
     pub(super) fn missed_deadline(&self, run: &RunSpec, engine: &Engine) -> Option<TrueTime> {
@@ -143,7 +160,7 @@ impl Settling {
     fn replay_actions(&self, run: &RunSpec, engine: &mut Engine) -> (TrueTime, TrueTime) {
         let actions = run.tape.actions();
         let last = actions.iter().rposition(|it| !matches!(it.act, Act::Idle(_) | Act::Wait(_)));
-        let mut earliest = if run.dials().is_empty_run() { TrueTime::ZERO } else { self.earliest_end };
+        let mut earliest = self.earliest_end(run);
         for action in &actions[..last.map_or(0, |last| last + 1)] {
             while engine.turns() < action.after_turn && engine.step().is_ok() {}
             let is_applied = engine.follow_tape().unwrap_or(false);
