@@ -1,11 +1,16 @@
 //! The panel that lists a protocol's properties with their verdicts, and links to its lesson.
 
 use lightcone_app::lab::protocol;
+use lightcone_app::lab::search::request;
 use lightcone_course::lesson::FIRST_STEP;
 use lightcone_course::protocols::{Heading, Property};
 use lightcone_course::scenes::{Verdict, drawing};
+use web_sys::MouseEvent;
 
+use crate::kit::dom;
 use crate::kit::el::{El, el};
+use crate::kit::menu::{self, Item};
+use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::shell::address;
@@ -13,6 +18,7 @@ use crate::shell::address;
 /// A property as it is displayed.
 #[derive(PartialEq)]
 struct PropertyRow {
+    id: &'static str,
     name: &'static str,
     definition: &'static str,
     class: &'static str,
@@ -35,13 +41,48 @@ impl PropertyRow {
             "" => property.says.to_owned(),
             detail => format!("{detail}."),
         };
-        Self { name: property.name, definition: property.says, class, verdict, text }
+        Self { id: property.id, name: property.name, definition: property.says, class, verdict, text }
     }
 
     fn view(&self) -> El {
         let head =
             el("div").class("claim-head").child(el("b").text(self.name)).child(el("span").text(self.verdict));
         el("li").class(self.class).attr("title", self.definition).child(head).child(el("p").text(&self.text))
+    }
+}
+
+/// The menu that a tap on any property opens. It outlasts the rows, which playback rebuilds.
+struct PropertyMenu {
+    list: El,
+    /// The ID and the definition of the property that was tapped last.
+    chosen: RwSignal<(&'static str, &'static str)>,
+}
+
+impl PropertyMenu {
+    fn new(page: Page) -> Self {
+        let (list, chosen) = (menu::menu(say!("properties.title")), RwSignal::new(("", "")));
+        let title = el("div").class("menu-title").attr("role", "presentation");
+        let find = move || super::search::start(page, Some(chosen.get_untracked().0));
+        let find = menu::item(&list, Item::new(say!("searching.start"), find));
+        let list = list.class("menu of-property").child(title.text_by(move || chosen.get().1.to_owned()));
+        Self { list: list.child(find), chosen }
+    }
+
+    /// Builds the button that covers `row`, and opens the menu.
+    fn opener(&self, row: &PropertyRow) -> El {
+        let (list, chosen, property) = (self.list.clone(), self.chosen, (row.id, row.definition));
+        let opener = el("button").class("to-property").attrs(&[
+            ("type", "button"),
+            ("aria-haspopup", "menu"),
+            ("aria-label", &say!("properties.menu", name = row.name)),
+        ]);
+        let own = opener.clone();
+        opener.on("click", move |_: MouseEvent| {
+            chosen.set(property);
+            let (list, place) = (list.clone(), own.raw().get_bounding_client_rect());
+            // The menu's size depends on its new title.
+            dom::when_settled(move || menu::open(&list, place.left(), place.bottom() + 2.0));
+        })
     }
 }
 
@@ -75,13 +116,13 @@ pub(super) fn properties(page: Page, heading: &Heading) -> El {
         .class("protocol-links")
         .child(link(&format!("#{}/{FIRST_STEP}", heading.lesson), say!("properties.to-lesson")))
         .maybe((heading.id == "raft").then(|| link("#cluster", say!("properties.to-cluster"))));
+    let (can_search, menu) = (page.part(request::is_offered), PropertyMenu::new(page));
+    let list = menu.list.clone();
+    let view = move |row: &PropertyRow| row.view().maybe(can_search.get().then(|| menu.opener(row)));
     el("section")
         .class("panel claims properties")
         .attrs(&[("aria-label", say!("properties.title")), ("tabindex", "0")])
-        .child(
-            el("ul")
-                .class("promises")
-                .shows(move || rows.with(|rows| rows.iter().map(PropertyRow::view).collect())),
-        )
+        .child(el("ul").class("promises").shows(move || rows.with(|rows| rows.iter().map(&view).collect())))
+        .child(list)
         .child(if heading.id == drawing::ID { super::drawing::rule(page) } else { links })
 }

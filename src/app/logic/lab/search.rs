@@ -1,0 +1,176 @@
+//! The Lab's side of the search for a failing run: its question, its result, and the sentences about that.
+//!
+//! This code is loaded on demand. Code that loads earlier calls only [`request`].
+
+pub mod request;
+
+use std::sync::Arc;
+
+use lightcone_course::protocols::Protocol;
+use lightcone_course::protocols::search::{Failure, Question, Search, Tried};
+use lightcone_course::scenes::RunSpec;
+use lightcone_diagram::words::{carried, without_margin};
+use lightcone_engine::base::{Duration, NodeId, Seed};
+use lightcone_engine::sim::{Act, Engine, MessageRef};
+use lightcone_words::{say, translate};
+
+use super::matrix::thousands;
+use super::{pin, protocol, safeguards, scenario};
+pub use crate::state::lab::search::{Report, Request};
+use crate::state::titles;
+use crate::{Model, message_named};
+
+/// Returns the question whether `run` can fail, with the protocol's default budget.
+pub fn question(protocol: &Arc<Protocol>, run: RunSpec, property: Option<&'static str>) -> Question {
+    Question {
+        protocol: Arc::clone(protocol),
+        struck: safeguards::struck_in(protocol, &run),
+        run,
+        property,
+        seed: Seed(1),
+        budget: protocol.aim.search_runs(),
+        restore: safeguards::restored_run,
+        task: None,
+    }
+}
+
+/// Returns the question of the search that the user is waiting for, if any.
+pub fn asked(model: &Model) -> Option<Question> {
+    Some(question(protocol::current(model)?, model.spec(), request::pending(model)?.property))
+}
+
+/// Ends `request` with the result of its `search`, unless it has been cancelled. A failing run replaces the user's as one
+/// undo step, and is shown at its failure.
+pub fn finish(model: &mut Model, request: Request, search: &Search) {
+    if request::pending(model) != Some(request) {
+        return;
+    }
+    let (question, failure) = (search.question(), search.failure());
+    let summary = summary(question, failure.as_ref(), search.tried());
+    let mut report = Report { run: model.spec(), summary, is_found: false, actions: vec![], blamed: vec![] };
+    if let Some(failure) = failure {
+        let is_own = model.session.is_run_of(&failure.run);
+        let status = if is_own { say!("find.own-run") } else { say!("find.opened") };
+        scenario::replace_run(model, &failure.run, status.to_owned());
+        // A pinned run is shown whole, and so is the run that it is compared with.
+        if pin::is_on(model) {
+            protocol::show_outcome(model);
+        } else {
+            protocol::show_verdict(model);
+        }
+        model.sync_compared_runs();
+        report.actions = actions(&question.protocol, &failure.run);
+        if failure.is_due_to_struck_rule {
+            report.blamed.clone_from(&question.struck);
+        }
+        (report.run, report.is_found) = (failure.run, true);
+    }
+    if let Some(open) = &mut model.protocol {
+        (open.search, open.search_report) = (None, Some(report));
+    }
+}
+
+/// Says what a search has found, or else what it has tried.
+pub fn summary(question: &Question, failure: Option<&Failure>, tried: Tried) -> String {
+    let mut sentences = match failure {
+        Some(failure) => found(question, failure, tried),
+        None => not_found(question, tried),
+    };
+    let is_several = question.struck.len() > 1;
+    let rules = if is_several { say!("find.rules") } else { say!("find.rule") };
+    if failure.is_some_and(|it| it.is_due_to_struck_rule) {
+        sentences.push(say!("find.blamed", rules));
+    } else if !question.struck.is_empty() && question.counts_overrulings() && tried.overruled == 0 {
+        sentences.push(say!("find.never-applied", rules));
+    } else if failure.is_some_and(|it| it.fails_when_restored) {
+        sentences.push(say!("find.not-blamed", rules));
+    }
+    let is_kept =
+        |act: &Act| matches!(act, Act::Order { .. } | Act::Timeout(_) | Act::Idle(_) | Act::Wait(_));
+    if !question.run.tape.actions().iter().all(|it| is_kept(&it.act)) {
+        sentences.push(say!("find.left-out").to_owned());
+    }
+    sentences.join(" ")
+}
+
+fn found(question: &Question, failure: &Failure, tried: Tried) -> Vec<String> {
+    let name = property_name(&question.protocol, failure.property);
+    let breaks = if failure.is_blocked { say!("find.blocks", name) } else { say!("find.violates", name) };
+    let mut sentences = vec![match failure.faults {
+        0 if failure.has_added_action => say!("find.only-commands", breaks),
+        0 => say!("find.no-action", breaks),
+        1 => say!("find.one-fault", breaks),
+        faults => say!("find.faults", breaks, faults),
+    }];
+    if failure.faults > 1 && failure.survives_singles {
+        sentences.push(say!("find.no-single", single = thousands(tried.single)));
+    }
+    sentences
+}
+
+fn not_found(question: &Question, tried: Tried) -> Vec<String> {
+    let (single, random) = (thousands(tried.single), thousands(tried.random));
+    let mut sentences = vec![match question.property {
+        Some(id) => say!("find.none-of", name = property_name(&question.protocol, id), single, random),
+        None => say!("find.none", single, random),
+    }];
+    if tried.stalled > 0 {
+        sentences.push(say!("find.stalled").to_owned());
+    }
+    if tried.harmless > 0 {
+        sentences.push(say!("find.harmless").to_owned());
+    }
+    sentences
+}
+
+fn property_name(protocol: &Protocol, id: &'static str) -> &'static str {
+    protocol.property_names().into_iter().find(|it| it.1 == id).map_or(id, |it| translate(it.0))
+}
+
+/// Describes the faults, repairs and commands of a run that a search has found, each with its time.
+pub fn actions(protocol: &Protocol, run: &RunSpec) -> Vec<String> {
+    let (mut engine, mut all) = (run.start(), Vec::new());
+    for action in run.tape.actions() {
+        while engine.turns() < action.after_turn && engine.step().is_ok() {}
+        if let Some(what) = describe(protocol, &engine, &action.act) {
+            all.push(say!("pin.at", what, at = without_margin(engine.now())));
+        }
+        let _ = engine.follow_tape();
+    }
+    all
+}
+
+fn describe(protocol: &Protocol, engine: &Engine, act: &Act) -> Option<String> {
+    let trace = engine.trace();
+    let name = |node: &NodeId| trace.shown_name(*node);
+    let names = |group: &[NodeId]| titles::listed(&Vec::from_iter(group.iter().map(name)));
+    let message = |it: &MessageRef| {
+        let label = message_named(trace, *it).map(|message| carried(engine, message)).unwrap_or_default();
+        say!("effect.message-between", label, from = name(&it.from), to = name(&it.to))
+    };
+    Some(match act {
+        Act::Drop(it) => say!("pin.lost", message = message(it)),
+        Act::Duplicate(it) => say!("pin.duplicated", message = message(it)),
+        Act::Delay(it, by) => say!("pin.delayed", message = message(it), by),
+        Act::Crash(node) => say!("pin.crash", node = name(node)),
+        Act::Restart(node) => say!("pin.restart", node = name(node)),
+        Act::Pause(node) => say!("pin.pause", node = name(node)),
+        Act::Resume(node) => say!("pin.resume", node = name(node)),
+        Act::Timeout(node) => say!("pin.timeout", node = name(node)),
+        Act::Order { node, what, number } => {
+            say!(
+                "pin.command",
+                node = name(node),
+                what = protocol.command_label(trace.name(*node), what, *number)
+            )
+        }
+        Act::Partition { group, .. } => say!("find.partition", nodes = names(group)),
+        Act::Join { group } => say!("find.reconnection", nodes = names(group)),
+        Act::SetClock(node, reading) => {
+            let offset = reading.0 - engine.now().0 as i64;
+            let (node, by) = (name(node), Duration(offset.unsigned_abs()));
+            if offset < 0 { say!("find.clock-behind", node, by) } else { say!("find.clock-ahead", node, by) }
+        }
+        _ => return None,
+    })
+}
