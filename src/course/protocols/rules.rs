@@ -5,18 +5,24 @@
 mod choices;
 mod condition;
 mod loaded;
+mod marks;
 mod parser;
 mod path;
 mod procedures;
+mod reviewed;
+mod safeguard;
 mod state;
 mod values;
 
 use lightcone_engine::sim::Settings;
 
 pub use self::condition::Condition;
-pub use self::loaded::{of, provide};
+pub use self::loaded::{of, provide, reviewed};
+pub use self::marks::{Mark, Piece};
 pub use self::parser::parse;
 pub use self::path::{Outcome, Path, ShownLine};
+pub use self::reviewed::{ReviewedRun, SCENARIO_PREFIX};
+pub use self::safeguard::Safeguard;
 pub use self::state::StateField;
 pub use self::values::{Values, show};
 use crate::lesson::read_setting;
@@ -27,6 +33,8 @@ use crate::scenes::RunSpec;
 pub struct Rules {
     /// The kinds of node, in the file's order.
     pub roles: Vec<Role>,
+    /// The safeguards, in the file's order.
+    pub safeguards: Vec<Safeguard>,
 }
 
 /// The rules of one kind of node.
@@ -67,6 +75,12 @@ pub struct Line {
     pub kind: LineKind,
     /// The pseudocode, including its keyword.
     pub text: &'static str,
+    /// The pseudocode without its struck words.
+    pub kept: &'static str,
+    /// The words that safeguards can strike out.
+    pub marks: Vec<Mark>,
+    /// The line with each non-empty subset of `marks` struck out, at the index that is the subset's bit mask minus 1.
+    struck_forms: Vec<Self>,
     /// The ID that the program records here, if any.
     pub id: Option<&'static str>,
     /// The test of an `if` or `elif`.
@@ -97,6 +111,11 @@ pub enum LineKind {
 }
 
 impl Rules {
+    /// Looks up a safeguard by its ID.
+    pub fn safeguard(&self, id: &str) -> Option<&Safeguard> {
+        self.safeguards.iter().find(|it| it.id == id)
+    }
+
     /// Returns the role of the node with the ID `node`.
     pub fn role_of(&self, node: &str) -> Option<&Role> {
         self.roles.iter().find(|role| role.nodes.contains(&node))
@@ -164,15 +183,20 @@ impl Handler {
 impl Line {
     /// Returns the text before the first colon: the keyword with its input or test.
     pub fn head(&self) -> &'static str {
-        self.text.split(':').next().unwrap_or_default()
+        self.kept.split(':').next().unwrap_or_default()
     }
 
     /// Returns what the line does, without its keyword and test.
     pub fn action(&self) -> &'static str {
         match self.kind {
-            LineKind::Do => self.text,
-            _ => self.text.split_once(':').map_or("", |(_, action)| action.trim()),
+            LineKind::Do => self.kept,
+            _ => self.kept.split_once(':').map_or("", |(_, action)| action.trim()),
         }
+    }
+
+    /// Returns whether the line is a branch that is never taken, because its whole test is struck out.
+    pub fn is_never_taken(&self) -> bool {
+        self.head().ends_with("if never")
     }
 
     /// Returns whether the handler ends with this line.
@@ -214,8 +238,8 @@ impl Line {
 
 /// Returns whether the dial `name` of `run` has this value.
 fn is_set(run: &RunSpec, name: &str, value: &str) -> Result<bool, String> {
-    let (owner, dial) = run.find_dial(name).map_err(|bad| bad.0)?;
+    run.find_dial(name).map_err(|bad| bad.0)?;
     let mut wanted = Settings::default();
     read_setting(run, name, value, &mut wanted)?;
-    Ok(wanted.dial(owner, dial) == run.settings().dial(owner, dial))
+    Ok(wanted.dials.values().all(|value| run.has_dial_at(name, *value)))
 }

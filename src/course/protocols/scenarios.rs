@@ -6,9 +6,9 @@ use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::Trace;
 use lightcone_words::translate;
 
-use super::Protocol;
 use super::headings::Line;
 use super::parser::located;
+use super::{Protocol, rules};
 use crate::lesson::{Pick, Reader, run_with_sets};
 use crate::scenes::RunSpec;
 
@@ -51,10 +51,17 @@ pub struct KeyEvent {
 /// A `step` line of the protocol file.
 #[derive(Debug)]
 struct Step {
-    event: Pick,
+    event: Place,
     label: &'static str,
     caption: &'static str,
     row: Option<(NodeId, &'static str)>,
+}
+
+/// The way in which a key event is found.
+#[derive(Debug)]
+enum Place {
+    Described(Pick),
+    Known(EventId),
 }
 
 /// The lines of one scenario. They are parsed on first use, because parsing an action simulates the run.
@@ -70,14 +77,18 @@ impl ScenarioSpec {
     /// Starts a scenario from the fields of its `scenario` line and the protocol's `set` lines.
     pub(super) fn new(fields: &[&'static str], sets: Vec<Line>) -> Result<Self, String> {
         let &[id, name] = fields else { return Err("write `scenario: ID | name`".to_owned()) };
-        Ok(Self { heading: ScenarioHeading { id, name }, lines: sets, parsed: OnceLock::new() })
+        Ok(Self::with_lines(ScenarioHeading { id, name }, sets))
+    }
+
+    pub(super) const fn with_lines(heading: ScenarioHeading, lines: Vec<Line>) -> Self {
+        Self { heading, lines, parsed: OnceLock::new() }
     }
 
     pub(super) fn push(&mut self, line: Line) {
         self.lines.push(line);
     }
 
-    fn parse(&self, protocol: &Protocol) -> Result<Scenario, String> {
+    pub(super) fn parse(&self, protocol: &Protocol) -> Result<Scenario, String> {
         let mut sets = Vec::new();
         for &(line, key, value) in &self.lines {
             if matches!(key, "set" | "do") {
@@ -110,8 +121,13 @@ impl Scenario {
         let [event, label, caption] = Vec::from_iter(text.split('|').map(str::trim))[..] else {
             return Err("write `step: EVENT | label | caption`".to_owned());
         };
-        self.steps.push(Step { event: reader.pick(event)?, label, caption, row: None });
+        self.steps.push(Step { event: Place::Described(reader.pick(event)?), label, caption, row: None });
         Ok(())
+    }
+
+    /// Adds a key event of the scenario's trace.
+    pub(super) fn add_stop(&mut self, event: EventId, label: &'static str, caption: &'static str) {
+        self.steps.push(Step { event: Place::Known(event), label, caption, row: None });
     }
 
     fn read_row(&mut self, text: &'static str) -> Result<(), String> {
@@ -139,7 +155,11 @@ impl Scenario {
     /// Returns the key events that have occurred in `trace`, a trace of the scenario's run, in order.
     pub fn key_events(&self, trace: &Trace) -> Vec<KeyEvent> {
         let find = |step: &Step| {
-            let event = step.event.find(trace)?;
+            let event = match &step.event {
+                Place::Described(pick) => pick.find(trace)?,
+                Place::Known(event) if event.index() < trace.len() => *event,
+                Place::Known(_) => return None,
+            };
             Some(KeyEvent {
                 event,
                 label: translate(step.label),
@@ -157,12 +177,15 @@ impl Protocol {
         self.scenarios.iter().map(|spec| spec.heading).collect()
     }
 
-    /// Returns the scenario `id`.
+    /// Returns the scenario `id`. `without-ID` names the reviewed run of the safeguard `ID`.
     ///
     /// # Errors
     /// Fails if there is no such scenario, or one of its lines is invalid.
     pub fn scenario(&self, id: &str) -> Result<&Scenario, String> {
         let Some(spec) = self.scenarios.iter().find(|spec| spec.heading.id == id) else {
+            if let Some(safeguard) = id.strip_prefix(rules::SCENARIO_PREFIX) {
+                return rules::reviewed(self.heading.id, safeguard).map(|it| &it.scenario);
+            }
             let ids = Vec::from_iter(self.scenarios.iter().map(|spec| spec.heading.id)).join(", ");
             let advice =
                 if ids.is_empty() { "it has none".to_owned() } else { format!("choose one of {ids}") };

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_app::lab::rules::{Outcome, Replay, ShownLine};
 use lightcone_course::protocols::rules::{Line, Path, Rules};
+use lightcone_engine::sim::OVERRULED;
 
 use super::effects::Effects;
 use super::names;
@@ -45,7 +46,7 @@ impl Audit {
             };
             let paths = Path::all(role, call, trace, &replay.run);
             let known = paths.iter().flat_map(|path| &path.visited).flatten().count();
-            if known < call.rules.len() {
+            if known < call.rules.iter().filter(|rule| &*rule.id != OVERRULED).count() {
                 let ids = Vec::from_iter(call.rules.iter().map(|rule| &*rule.id));
                 self.fault(format!("{}: the file lacks some of {ids:?}", role.title), run);
             }
@@ -78,7 +79,9 @@ impl Audit {
             if paths[0].handler.title.is_none() && call.sender.is_none() {
                 faults.push("the input is no message, so the handler needs a title".to_owned());
             }
-            for (fault, question) in self.questions.check(&shown, paths[0].handler, call) {
+            for (fault, question) in
+                self.questions.check(&shown, paths[0].handler, call, &replay.run.struck())
+            {
                 self.fault(format!("{}: {fault}", paths[0].handler.id()), &format!("{run}\n  {question}"));
             }
             for fault in faults {
@@ -121,7 +124,7 @@ fn check_path(path: &Path<'_>, replay: &Replay) -> Vec<String> {
         if line.condition.is_some() && shown.outcome != Outcome::Skipped && shown.holds != Some(is_taken) {
             fault(&format!("is {:?}, but its test gives {:?}", shown.outcome, shown.holds));
         }
-        if is_taken && line.head().ends_with("if never") {
+        if is_taken && line.is_never_taken() {
             fault("is taken");
         }
         if is_taken && !path.reaches(&lines, index) {

@@ -108,6 +108,27 @@ impl Step<'_> {
         if text == "[]" { "none".to_owned() } else { text }
     }
 
+    /// Returns whether the call starts a node that has lost its disk.
+    fn is_without_disk(&self) -> bool {
+        let trace = &self.replay.trace;
+        let restart = trace.events().rfind(|it| {
+            it.index() < self.call.events.end
+                && trace.node(*it) == self.call.node
+                && trace.kind(*it) == EventKind::Restart
+        });
+        restart.is_some_and(|it| trace.label_word(it) == lightcone_engine::sim::RESTART_WITHOUT_DISK)
+    }
+
+    /// Returns whether struck words of the role name the variable, which a restart may then lose.
+    fn is_volatile(&self, name: &str) -> bool {
+        let struck = self.replay.run.struck();
+        let lines = self.role.handlers.iter().flat_map(|handler| &handler.lines);
+        let mut marks = lines.filter(|line| line.text.contains("save")).flat_map(|line| &line.marks);
+        marks.any(|mark| {
+            struck.iter().any(|id| id == mark.safeguard) && statements::words(mark.words).any(|it| it == name)
+        })
+    }
+
     fn has_changed(&self, name: &str) -> bool {
         self.previous.is_some_and(|previous| self.value(name, previous) != self.value(name, self.call))
     }
@@ -127,10 +148,13 @@ impl Step<'_> {
         }
     }
 
-    /// Checks that writes and `save` agree, and that a changed variable in `durable` is saved before any send.
+    /// Checks that writes and `save` agree, and that a changed variable in `durable` is saved before any send, or
+    /// atomically with it.
     fn check_disk(&mut self, durable: &[&str]) {
         let (mut faults, mut unsaved, mut saves) = (Vec::new(), BTreeSet::new(), false);
         let write = self.events(EventKind::Write).next();
+        let is_atomic =
+            self.claims().any(|it| it.text.starts_with("save ") && it.text.contains("atomically"));
         for statement in self.claims() {
             match &statement.claim {
                 Claim::Save(names) => {
@@ -143,12 +167,14 @@ impl Step<'_> {
                         faults.push(format!("`{}` writes nothing", statement.text));
                     }
                 }
-                Claim::Send { .. } if !unsaved.is_empty() => {
+                Claim::Send { .. } if !unsaved.is_empty() && !is_atomic => {
                     faults.push(format!("`{}` precedes the saving of {unsaved:?}", statement.text));
                 }
                 Claim::Read(_) => {}
                 claim => {
-                    let is_due = |name: &&str| durable.contains(name) && self.has_changed(name);
+                    let is_due = |name: &&str| {
+                        durable.contains(name) && self.has_changed(name) && !self.is_volatile(name)
+                    };
                     unsaved.extend(claim.targets().iter().copied().filter(is_due));
                 }
             }
@@ -237,6 +263,7 @@ impl Step<'_> {
             self.previous.filter(|it| changes == 1 && !it.is_cut_short).and_then(|it| self.value(name, it));
         let expected = match (&last.claim, before) {
             (Claim::Clear(_), _) | (Claim::Assign(_, Some("[]")), _) => RuleValue::None,
+            (Claim::Read(_), _) if self.is_without_disk() || self.is_volatile(name) => return true,
             (Claim::Read(_), Some(before)) => before,
             (Claim::Append(_), Some(before)) => return after != before,
             (Claim::Add(_, item), _) if handler.sender() == Some(*item) => {

@@ -20,6 +20,7 @@ impl Questions {
         step: &Explanation,
         handler: &Handler,
         call: &HandlerRecord,
+        struck: &[String],
     ) -> Vec<(String, String)> {
         let ([_, _, ..], Some(answer)) = (&step.choices[..], step.choices.iter().find(|it| it.is_right))
         else {
@@ -27,7 +28,8 @@ impl Questions {
         };
         let state = Vec::from_iter(step.state.iter().map(|it| (it.name, &it.before)));
         let choices = Vec::from_iter(step.choices.iter().map(|it| it.text));
-        let shown = format!("{} {:?} {state:?} {:?} {choices:?}", step.title, step.fields, step.given);
+        let shown =
+            format!("{} {:?} {state:?} {:?} {choices:?} {struck:?}", step.title, step.fields, step.given);
         let mut faults = Vec::new();
         let earlier = *self.answers.entry(shown.clone()).or_insert(answer.text);
         if earlier != answer.text {

@@ -7,7 +7,8 @@ use lightcone_app::lab::protocol::edits;
 use lightcone_app::lab::rules::Replay;
 use lightcone_app::lab::{address, dots, fit, protocol, settings};
 use lightcone_app::{Model, Msg};
-use lightcone_course::protocols::{self, rules::Rules};
+use lightcone_course::protocols;
+use lightcone_course::protocols::rules::{ReviewedRun, Rules};
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::{Duration, MessageId, TrueTime};
 
@@ -59,6 +60,21 @@ pub(crate) fn audit(id: &str, rules: &'static Rules, seeds: u64) -> Audit {
     let model = visit(&format!("#home/{id}"));
     for (run, name) in super::settings::runs(&model, &exceptions, seeds / 6) {
         check(run, super::settings::END, &name);
+    }
+    for (index, safeguard) in (0..).zip(&rules.safeguards) {
+        let name = safeguard.id;
+        // Another test reports a missing or invalid run.
+        if let Ok(reviewed) =
+            ReviewedRun::parse(super::read(id, "safeguards.txt"), &protocol, rules, safeguard)
+        {
+            let end = protocol.end(&reviewed.scenario.run);
+            check(reviewed.scenario.run, end, &format!("the reviewed run of {name}"));
+        }
+        let struck = safeguard.strike(&protocol.run.spec).unwrap_or_else(|why| panic!("{name}: {why}"));
+        for nth in 0..(seeds / 6).max(2) {
+            let run = super::settings::with_outages(struck.clone(), &mut generator(index * 100 + nth));
+            check(run, super::settings::END, &format!("run {nth} without {name}"));
+        }
     }
     audit
 }

@@ -54,7 +54,7 @@ pub(super) fn runs(model: &Model, exceptions: &[&str], count: u64) -> Vec<(RunSp
 }
 
 /// Crashes or pauses random nodes, and brings each back at the next or a later action.
-fn with_outages(mut run: RunSpec, below: &mut impl FnMut(usize) -> usize) -> RunSpec {
+pub(super) fn with_outages(mut run: RunSpec, below: &mut impl FnMut(usize) -> usize) -> RunSpec {
     let mut engine = run.start();
     let (nodes, mut at) = (engine.setup().nodes.len(), TrueTime::ZERO);
     let mut repairs = Vec::new();

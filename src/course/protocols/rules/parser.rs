@@ -1,6 +1,6 @@
 //! Reads a rules file.
 
-use super::{Condition, Handler, Line, LineKind, Role, Rules, StateField, procedures};
+use super::{Condition, Handler, Line, LineKind, Role, Rules, StateField, procedures, safeguard};
 
 /// The greatest number of lines in a handler, so that it fits in the panel.
 const MAX_LINES: usize = 8;
@@ -25,6 +25,7 @@ pub fn parse(file: &'static str) -> Result<Rules, String> {
     for role in &mut rules.roles {
         procedures::expand(role)?;
     }
+    safeguard::complete(&mut rules)?;
     Ok(rules)
 }
 
@@ -49,6 +50,13 @@ fn read_line(rules: &mut Rules, line: &'static str) -> Result<(), String> {
         return Ok(());
     }
     let handler = role.handlers.last_mut().ok_or("move this line below a line that begins with `on`")?;
+    if let Some(text) = line.strip_prefix("safeguard ") {
+        rules.safeguards.extend(safeguard::read(role.title, handler, text)?);
+        return Ok(());
+    }
+    if let Some(text) = line.strip_prefix("would ") {
+        return safeguard::read_sentence(handler, text);
+    }
     if let Some(names) = line.strip_prefix("given: ") {
         handler.given.extend(names.split(", "));
         return Ok(());
@@ -92,8 +100,24 @@ fn statement(text: &'static str, depth: usize, id: Option<&'static str>) -> Resu
         }
         _ => None,
     };
-    let (sentence, choice, only, variants, case) = Default::default();
-    Ok(Line { depth, call_depth: 0, kind, text, id, condition, sentence, choice, only, variants, case })
+    let (marks, struck_forms, sentence, choice, only, variants, case) = Default::default();
+    let (call_depth, kept) = (0, text);
+    Ok(Line {
+        depth,
+        call_depth,
+        kind,
+        text,
+        kept,
+        marks,
+        struck_forms,
+        id,
+        condition,
+        sentence,
+        choice,
+        only,
+        variants,
+        case,
+    })
 }
 
 fn add_line(handler: &mut Handler, line: Line) -> Result<(), String> {
@@ -146,7 +170,7 @@ fn describe(handler: &mut Handler, text: &'static str) -> Result<(), String> {
             if other.kind != line.kind {
                 return Err("begin with the keyword of the line that this one replaces".to_owned());
             }
-            (line.text, line.condition) = (value, other.condition);
+            (line.text, line.kept, line.condition) = (value, value, other.condition);
         }
         "says" => line.sentence = Some(value),
         "choice" if case.is_none() => line.choice = Some(value),

@@ -1,6 +1,6 @@
 //! The path that one call took through a handler's pseudocode.
 
-use lightcone_engine::sim::{HandlerRecord, Rule, RuleValue, Trace};
+use lightcone_engine::sim::{HandlerRecord, OVERRULED, Rule, RuleValue, Trace};
 
 use super::{Handler, Line, LineKind, Role, Values};
 use crate::scenes::RunSpec;
@@ -38,12 +38,15 @@ pub struct Path<'c> {
     /// The handler's lines, each replaced by its variant for this call.
     variants: Vec<&'static Line>,
     values: Values<'c>,
+    /// All the records of the call, including those of other handlers.
+    call: &'c [Rule],
 }
 
 impl<'c> Path<'c> {
     /// Returns the handlers that `call` ran, in order. There are several if one handler calls another.
     pub fn all(role: &'static Role, call: &'c HandlerRecord, trace: &'c Trace, run: &RunSpec) -> Vec<Self> {
-        let (mut paths, mut rest) = (Vec::new(), &call.rules[..]);
+        let first = call.rules.iter().position(|rule| &*rule.id != OVERRULED).unwrap_or(0);
+        let (mut paths, mut rest, struck) = (Vec::new(), &call.rules[first..], run.struck());
         while let Some(handler) = rest.first().and_then(|rule| role.handler(&rule.id)) {
             let line_of = |rule: &Rule, first: usize| {
                 (first..handler.lines.len()).find(|index| handler.lines[*index].id == Some(&*rule.id))
@@ -58,8 +61,9 @@ impl<'c> Path<'c> {
                 furthest = furthest.max(line.unwrap_or(0));
                 visited.push(line);
             }
-            let variants = handler.lines.iter().map(|line| line.variant(&values, run)).collect();
-            paths.push(Self { handler, visited, variants, values });
+            let variants =
+                handler.lines.iter().map(|line| line.variant(&values, run).without(&struck)).collect();
+            paths.push(Self { handler, visited, variants, values, call: &call.rules });
             rest = later;
         }
         paths
@@ -96,8 +100,13 @@ impl<'c> Path<'c> {
 
     /// Returns whether the pseudocode gets to line `index`, given the outcomes of the earlier `lines`.
     pub fn reaches(&self, lines: &[ShownLine], index: usize) -> bool {
+        let is_procedure = self.handler.lines[index].kind == LineKind::On;
+        let is_entered = |parent: &ShownLine| {
+            let is_call_struck = parent.line.text.ends_with(')') && !parent.line.action().ends_with(')');
+            parent.outcome == Outcome::Taken && !(is_procedure && is_call_struck)
+        };
         returned(&lines[..index]).is_none()
-            && self.handler.parent(index).is_none_or(|parent| lines[parent].outcome == Outcome::Taken)
+            && self.handler.parent(index).is_none_or(|parent| is_entered(&lines[parent]))
             && self.handler.previous_test(index).is_none_or(|test| lines[test].outcome == Outcome::Failed)
     }
 
@@ -105,6 +114,25 @@ impl<'c> Path<'c> {
     pub fn sentence(&self) -> Option<String> {
         let last = self.visited.iter().flatten().filter(|it| self.variants[**it].sentence.is_some()).max()?;
         self.variants[*last].sentence.map(|sentence| self.values.fill(sentence))
+    }
+
+    /// Returns the sentence of a call that ran `paths`: what a struck safeguard would have done, or else the
+    /// [sentence](Self::sentence) of the first handler.
+    pub fn sentence_of(paths: &[Self]) -> Option<String> {
+        for path in paths {
+            let reached = (0..).zip(path.lines()).filter(|it| it.1.outcome != Outcome::Skipped);
+            let mut marks = reached.flat_map(|(index, _)| &path.handler.lines[index].marks);
+            if let Some(would) = marks.find(|it| path.overrules(it.safeguard)).and_then(|it| it.would) {
+                return Some(path.values.fill(would));
+            }
+        }
+        paths.first()?.sentence()
+    }
+
+    /// Returns whether the struck safeguard `id` would have applied in this call.
+    pub fn overrules(&self, id: &str) -> bool {
+        let mut values = self.call.iter().filter(|rule| &*rule.id == OVERRULED).flat_map(|rule| &rule.values);
+        values.any(|(_, value)| matches!(value, RuleValue::Text(own) if own == id))
     }
 
     /// Returns the index of the first line that was taken and that *Predict* can offer.

@@ -1,0 +1,185 @@
+//! The rules that a user can strike out: their declarations, and the settings that strike and restore them.
+
+use lightcone_words::{say, translate};
+
+use super::{Handler, Line, Mark, Rules, is_set};
+use crate::lesson::read_setting;
+use crate::scenes::{RunSpec, struck};
+
+const FORM: &str = "write `safeguard ID: WORDS | PROPERTY | TITLE`, optionally followed by `| with DIAL = VALUE` or \
+                    `| by DIAL = VALUE instead of VALUE`";
+
+/// A rule of a protocol that can be struck out.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Safeguard {
+    /// The ID in the dial `without.ID`, and in addresses.
+    pub id: &'static str,
+    /// The rule as a short command in English, such as "Store the vote". Pass it to `translate`.
+    pub title: &'static str,
+    /// The title of the role whose rules declare the safeguard.
+    pub role: &'static str,
+    /// The ID of the property that fails without the rule.
+    pub property: &'static str,
+    /// The dials and values without which striking the rule has no effect.
+    pub companions: Vec<(&'static str, &'static str)>,
+    /// The setting that strikes the rule, or `None` if `without.ID` does.
+    setting: Option<Setting>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Setting {
+    Dial {
+        dial: &'static str,
+        /// The values that leave the rule out. Striking chooses the first.
+        struck: Vec<&'static str>,
+        restored: &'static str,
+    },
+    /// The quorum store's R and W, which leave the rule out if their sum is at most N.
+    QuorumSizes,
+}
+
+impl Safeguard {
+    fn parse(id: &'static str, role: &'static str, fields: &[&'static str]) -> Option<Self> {
+        let &[property, title, ref options @ ..] = fields else { return None };
+        let mut safeguard = Self { id, title, role, property, companions: Vec::new(), setting: None };
+        for option in options {
+            if let Some(companion) = option.strip_prefix("with ") {
+                safeguard.companions.push(companion.split_once(" = ")?);
+            } else if *option == "by quorum sizes" {
+                safeguard.setting = Some(Setting::QuorumSizes);
+            } else {
+                let (dial, values) = option.strip_prefix("by ")?.split_once(" = ")?;
+                let (struck, restored) = values.split_once(" instead of ")?;
+                safeguard.setting =
+                    Some(Setting::Dial { dial, struck: struck.split(" or ").collect(), restored });
+            }
+        }
+        Some(safeguard)
+    }
+
+    /// Returns the name of the existing dial that strikes the rule, or `None` if `without.ID` does.
+    pub fn setting(&self) -> Option<&'static str> {
+        Some(match self.setting.as_ref()? {
+            Setting::Dial { dial, .. } => dial,
+            Setting::QuorumSizes => "two-questions.reads",
+        })
+    }
+
+    /// Returns the translated name of a run that has or lacks the rule, such as "Without “Store the vote”".
+    pub fn run_name(&self, is_struck: bool) -> String {
+        let title = translate(self.title);
+        if is_struck { say!("rules.without", title) } else { say!("rules.with", title) }
+    }
+
+    /// Returns whether `run` leaves the rule out.
+    pub fn is_struck(&self, run: &RunSpec) -> bool {
+        match &self.setting {
+            Some(Setting::Dial { dial, struck, .. }) => {
+                struck.iter().any(|it| is_set(run, dial, it) == Ok(true))
+            }
+            Some(Setting::QuorumSizes) => run.dials().quorums().is_some_and(|it| !it.overlap()),
+            None => run.struck().iter().any(|id| id == self.id),
+        }
+    }
+
+    /// Returns the dials and values that strike the rule in `run`, beginning with its companions.
+    pub(super) fn strikes(&self, run: &RunSpec) -> Vec<(String, &'static str)> {
+        let mut all = Vec::from_iter(self.companions.iter().map(|it| (it.0.to_owned(), it.1)));
+        match &self.setting {
+            Some(Setting::Dial { dial, struck, .. }) => all.push(((*dial).to_owned(), struck[0])),
+            Some(Setting::QuorumSizes) => all.extend(quorum_sizes(run, false)),
+            None => all.push((struck::dial_name(self.id), "on")),
+        }
+        all
+    }
+
+    /// Returns `run` with the rule struck out and its companions set. The tape is unchanged.
+    ///
+    /// # Errors
+    /// Fails if the rules file names a setting or a value that `run` does not have.
+    pub fn strike(&self, run: &RunSpec) -> Result<RunSpec, String> {
+        with_dials(run, &self.strikes(run))
+    }
+
+    /// Returns `run` with the rule in force. The companions and the tape are unchanged.
+    ///
+    /// # Errors
+    /// Fails like [`Self::strike`].
+    pub fn restore(&self, run: &RunSpec) -> Result<RunSpec, String> {
+        match &self.setting {
+            Some(Setting::Dial { dial, restored, .. }) => with_dials(run, &[((*dial).to_owned(), restored)]),
+            Some(Setting::QuorumSizes) => with_dials(run, &quorum_sizes(run, true)),
+            None => Ok(run.with_safeguard(self.id)),
+        }
+    }
+}
+
+fn quorum_sizes(run: &RunSpec, overlap: bool) -> Vec<(String, &'static str)> {
+    run.dials().quorums().map_or_else(Vec::new, |it| it.settings_with_overlap(overlap))
+}
+
+fn with_dials(run: &RunSpec, dials: &[(String, &str)]) -> Result<RunSpec, String> {
+    let (mut changed, mut settings) = (run.clone(), run.settings().clone());
+    for (name, value) in dials {
+        if !is_set(run, name, value)? {
+            read_setting(run, name, value, &mut settings)?;
+        }
+    }
+    changed.set(settings).map_err(|bad| bad.0)?;
+    Ok(changed)
+}
+
+/// Reads the text after `safeguard `, which marks words of `handler`. Returns the safeguard if the line declares it.
+pub(super) fn read(
+    role: &'static str,
+    handler: &mut Handler,
+    text: &'static str,
+) -> Result<Option<Safeguard>, String> {
+    let (id, value) = text.split_once(": ").ok_or(FORM)?;
+    let fields = Vec::from_iter(value.split(" | "));
+    let (mark, mut is_found) = (Mark::parse(id, fields[0]), false);
+    for line in &mut handler.lines {
+        if line.variants.iter().chain([&*line]).any(|it| mark.range(it.text).is_some()) {
+            line.variants.iter_mut().for_each(|variant| variant.marks.push(mark.clone()));
+            line.marks.push(mark.clone());
+            is_found = true;
+        }
+    }
+    if !is_found || mark.words.is_empty() {
+        return Err(format!("no line of the handler above has the words {:?}", fields[0]));
+    }
+    if fields.len() == 1 { Ok(None) } else { Ok(Some(Safeguard::parse(id, role, &fields[1..]).ok_or(FORM)?)) }
+}
+
+/// Reads the text after `would `, which is a sentence for the marked lines of `handler`.
+pub(super) fn read_sentence(handler: &mut Handler, text: &'static str) -> Result<(), String> {
+    let (id, sentence) = text.split_once(": ").ok_or("write `would ID: TEXT`")?;
+    let mut is_found = false;
+    for mark in handler.lines.iter_mut().flat_map(|line| &mut line.marks).filter(|it| it.safeguard == id) {
+        mark.would = Some(sentence);
+        is_found = true;
+    }
+    if is_found {
+        Ok(())
+    } else {
+        Err(format!("move this line below `safeguard {id}: …` of the same handler"))
+    }
+}
+
+/// Checks that each mark's safeguard is declared once, shares its first sentence, and derives the struck lines.
+pub(super) fn complete(rules: &mut Rules) -> Result<(), String> {
+    let handlers = rules.roles.iter_mut().flat_map(|role| &mut role.handlers);
+    let mut lines: Vec<&mut Line> = handlers.flat_map(|handler| &mut handler.lines).collect();
+    let marks = Vec::from_iter(lines.iter().flat_map(|line| &line.marks).map(|it| (it.safeguard, it.would)));
+    for line in &mut lines {
+        for mark in &mut line.marks {
+            let id = mark.safeguard;
+            if rules.safeguards.iter().filter(|it| it.id == id).count() != 1 {
+                return Err(format!("declare the safeguard {id} exactly once; {FORM}"));
+            }
+            mark.would = mark.would.or_else(|| marks.iter().filter(|it| it.0 == id).find_map(|it| it.1));
+        }
+        line.derive_struck_forms();
+    }
+    Ok(())
+}
