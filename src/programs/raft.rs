@@ -11,23 +11,25 @@
 //! That an entry is safe once a majority holds it.
 //!
 //! # What to look for
-//! The term of each entry, and which entries are committed. Each [`Bug`] disables one rule, at the line of
-//! code that names it.
+//! The term of each entry, and which entries are committed. A rule that the user can strike out is
+//! named in a call of `guard` or `keeps`.
 //!
 //! # Sources
 //! D. Ongaro and J. Ousterhout, *In Search of an Understandable Consensus Algorithm* (extended version,
 //! 2014), Figure 2. D. Ongaro, *Consensus: Bridging Theory and Practice* (2014): sections 6.2 (check-quorum),
 //! 6.3 (sessions), 6.4 (ReadIndex) and 9.6 (pre-vote). J. Gjengset, *Students' Guide to Raft* (2016), for
-//! five of the bugs.
+//! five of the safeguards.
 
 mod card;
 pub mod client;
+mod disk;
 mod election;
 mod messages;
 mod replication;
 mod requests;
 mod rules;
 
+pub use disk::{Initial, Persistent};
 pub use messages::{Entry, Message};
 
 use lightcone_engine::base::{Draw, Duration, MonotonicReading, NodeId};
@@ -50,6 +52,8 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
 pub mod labels {
     /// The command to write its argument to the register `x`. If the argument is 0, the server picks a value.
     pub const WRITE: &str = "write";
+    /// The disk key of the [`Initial`](super::Initial) state.
+    pub const INITIAL: &str = "initial state";
     /// The label for persisting the term and vote. It is followed by the term.
     pub const TERM: &str = "term";
     /// The label of a change to the log. It is followed by the new length.
@@ -90,35 +94,12 @@ pub const HEARTBEAT_INTERVAL: Duration = Duration::millis(200);
 /// The minimum election timeout. Each timeout is sampled between this value and twice this value.
 pub const MIN_ELECTION_TIMEOUT: Duration = Duration::millis(600);
 
-/// A deliberate bug that disables one rule of Raft.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Bug {
-    /// A leader commits an entry from an earlier term as soon as a majority stores it. Raft allows this only
-    /// for entries of the current term.
-    OldTermCommit,
-    /// A server votes without comparing logs.
-    NoLogCheck,
-    /// A voter compares only the lengths of the logs, not their last terms.
-    LongestLog,
-    /// An `AppendEntries` without entries skips the consistency check.
-    UncheckedHeartbeat,
-    /// A follower deletes all entries after `prev_index`, even those that do not conflict.
-    AlwaysTruncate,
-    /// After a successful `AppendEntries`, the leader sets the follower's `match_index` to the length of the
-    /// leader's log, which may exceed what the follower has.
-    WrongMatchIndex,
-    /// A server does not persist `voted_for`, so after a crash it can vote again in the same term.
-    VolatileVote,
-    /// The log is not written to disk.
-    VolatileLog,
-}
-
 /// The policy for a Raft server's election timeouts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timeouts {
     /// Every election timeout is random.
     Random,
-    /// The first election timeout has this duration, and later ones are random.
+    /// The election timeout has this duration while the disk holds only the [`Initial`] state, and is then random.
     First(Duration),
     /// The election timer fires only when it is triggered explicitly.
     Forced,
@@ -130,8 +111,6 @@ pub enum Timeouts {
 pub struct Config {
     /// The number of servers. They have the lowest node IDs.
     pub servers: usize,
-    /// The deliberate bug to inject, or `None` for correct Raft.
-    pub bug: Option<Bug>,
     /// Whether a new leader appends a no-op.
     pub no_op: bool,
     /// The maximum number of entries in one `AppendEntries`.
@@ -152,12 +131,10 @@ pub struct Config {
 }
 
 impl Config {
-    /// Returns the settings for `servers` servers that follow Figure 2 of the Raft paper, without extensions
-    /// or bugs.
+    /// Returns the settings for `servers` servers that follow Figure 2 of the Raft paper, without extensions.
     pub const fn new(servers: usize) -> Self {
         Self {
             servers,
-            bug: None,
             no_op: false,
             max_entries: usize::MAX,
             pre_vote: false,
@@ -192,17 +169,6 @@ impl Role {
             Self::Leader => "leader",
         }
     }
-}
-
-/// A server's persistent state, as in Figure 2 of the Raft paper.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Persistent {
-    /// The latest term that the server has seen.
-    pub term: u32,
-    /// The candidate that the server voted for in the current term, if any.
-    pub voted_for: Option<NodeId>,
-    /// The log entries. The first has Raft index 1.
-    pub log: Vec<Entry>,
 }
 
 /// A leader's record of one server's replication progress.
@@ -255,8 +221,8 @@ pub struct Server {
     /// The most recently deleted log entries, with their indices. Used only for display.
     #[serde(skip)]
     overwritten: Vec<(u32, Entry)>,
-    /// A copy of the log entries applied to the state machine. The log itself is not enough, because an
-    /// injected bug may overwrite applied entries. Used only for display.
+    /// A copy of the log entries applied to the state machine. The log itself is not enough, because a
+    /// server without a safeguard may overwrite applied entries. Used only for display.
     #[serde(skip)]
     applied: Vec<Entry>,
     /// The server's initial term and its vote in that term. Used only for display.
@@ -295,13 +261,6 @@ impl Server {
         server
     }
 
-    /// Sets the candidate that the server is shown as having voted for in its initial term. This affects only
-    /// the display.
-    #[must_use]
-    pub fn showing_vote(self, vote: Option<NodeId>) -> Self {
-        Self { first_vote: vote.map(|candidate| (self.term, candidate)), ..self }
-    }
-
     /// Returns the server's current role.
     pub fn role(&self) -> Role {
         self.role
@@ -320,10 +279,6 @@ impl Server {
     /// Returns the highest log index that the server knows to be committed.
     pub fn commit_index(&self) -> u32 {
         self.commit_index
-    }
-
-    fn has_bug(&self, bug: Bug) -> bool {
-        self.config.bug == Some(bug)
     }
 
     fn quorum(&self) -> usize {
@@ -350,35 +305,25 @@ impl Server {
     fn last_term(&self) -> u32 {
         self.log.last().map_or(0, |entry| entry.term)
     }
-
-    fn persist_term(&self, cx: &mut Context<'_>) {
-        let voted_for = self.voted_for.filter(|_| !self.has_bug(Bug::VolatileVote));
-        cx.persist_nth(labels::TERM, self.term, &(self.term, voted_for));
-    }
-
-    fn persist_log(&self, cx: &mut Context<'_>) {
-        if self.has_bug(Bug::VolatileLog) {
-            cx.local_nth(labels::LOG, self.last_index());
-        } else {
-            cx.persist_nth(labels::LOG, self.last_index(), &self.log);
-        }
-    }
 }
 
 impl Actor for Server {
     type Message = Message;
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        let term = cx.disk(labels::TERM);
+        let is_first_start = self.load(cx);
         let timeout = match self.config.timeouts {
-            Timeouts::First(timeout) if term.is_none() => timeout,
+            Timeouts::First(timeout) if is_first_start => timeout,
             _ => self.election_timeout(cx),
         };
-        (self.term, self.voted_for) = term.unwrap_or((self.term, self.voted_for));
-        if let Some(log) = cx.disk(labels::LOG) {
-            self.log = log;
-        }
-        rule!(cx, "start", term = self.term, length = self.last_index(), commitIndex = self.commit_index);
+        rule!(
+            cx,
+            "start",
+            term = self.term,
+            length = self.last_index(),
+            commitIndex = self.commit_index,
+            logInMemory = cx.is_struck("save-log")
+        );
         cx.set_timer(ELECTION, timeout);
     }
 

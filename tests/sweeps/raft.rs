@@ -241,6 +241,34 @@ fn search_finds_a_counterexample_for_each_planted_bug() {
 }
 
 #[test]
+fn search_keeps_a_struck_safeguard() {
+    assert_eq!(
+        counterexample(&[("without.save-vote", "on")]),
+        counterexample(&[("raft.bug", "volatile-vote")])
+    );
+    assert_eq!(counterexample(&[("without.one-vote", "on")]).0, "election-safety");
+}
+
+/// Struck safeguards lead to states that correct Raft never has, which the servers and the claims must survive.
+#[test]
+fn runs_with_several_struck_safeguards_can_be_judged() {
+    let safeguards = &lightcone_course::protocols::rules::of("raft").expect("rules").safeguards;
+    for seed in 0..seed_count(60) {
+        let mut below = crate::rules::runs::generator(seed);
+        let mut spec = stormy(seed, "none");
+        for safeguard in safeguards {
+            if below(3) == 0 {
+                spec = safeguard.strike(&spec).expect("its dials");
+            }
+        }
+        let mut engine = spec.start();
+        while engine.step().is_ok() {}
+        assert_eq!(verdict(&spec, &engine, "safe"), Verdict::Holds, "seed {seed}");
+        assert!(!narration::of(&Evidence::new(&engine, &spec, true)).is_empty(), "seed {seed}");
+    }
+}
+
+#[test]
 fn search_finds_no_violation_in_correct_raft() {
     let (result, states) = search(&raft(&[]));
     // An empty reason would mean that the search stopped at its state limit.

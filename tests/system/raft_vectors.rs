@@ -6,7 +6,7 @@
 mod cluster;
 mod etcd;
 
-use lightcone_programs::raft::{Bug, Config, Message, Role};
+use lightcone_programs::raft::{Config, Message, Role};
 
 use self::cluster::{Cluster, append};
 
@@ -66,10 +66,8 @@ fn candidate_wins_only_if_its_log_is_as_up_to_date_as_a_majority() {
 
 /// Builds the cluster in state (c) of the Raft paper's Figure 8: S1 is the leader of term 4, and three
 /// servers hold its entry from term 2. Servers S1 to S5 have indices 0 to 4.
-fn figure_8(bug: Option<Bug>) -> Cluster {
-    let mut config = Config::new(5);
-    config.bug = bug;
-    let mut cluster = Cluster::new(config, 1, &["1"; 5]);
+fn figure_8(struck: &[&str]) -> Cluster {
+    let mut cluster = Cluster::without(struck, Config::new(5), 1, &["1"; 5]);
     // (a) S1 leads term 2 and replicates an entry to S2 only.
     cluster.elect(0, &[1, 2, 3, 4]);
     cluster.write(0);
@@ -101,7 +99,7 @@ fn replace_s1(cluster: &mut Cluster) {
 
 #[test]
 fn entry_from_an_old_term_can_be_overwritten_even_if_a_majority_stores_it() {
-    let mut cluster = figure_8(None);
+    let mut cluster = figure_8(&[]);
     assert_eq!(cluster.server(0).commit_index(), 0);
     replace_s1(&mut cluster);
     assert_eq!(cluster.logs(), ["13"; 5]);
@@ -109,7 +107,7 @@ fn entry_from_an_old_term_can_be_overwritten_even_if_a_majority_stores_it() {
 
 #[test]
 fn committing_an_entry_of_the_current_term_also_commits_older_entries() {
-    let mut cluster = figure_8(None);
+    let mut cluster = figure_8(&[]);
     cluster.write(0);
     cluster.settle(&[0, 1, 2]);
     assert_eq!(cluster.server(0).commit_index(), 3);
@@ -120,7 +118,7 @@ fn committing_an_entry_of_the_current_term_also_commits_older_entries() {
 
 #[test]
 fn committing_old_term_entries_by_counting_replicas_loses_a_committed_entry() {
-    let mut cluster = figure_8(Some(Bug::OldTermCommit));
+    let mut cluster = figure_8(&["own-term"]);
     assert_eq!(cluster.server(0).commit_index(), 2);
     replace_s1(&mut cluster);
     assert_eq!(cluster.logs(), ["13"; 5]);

@@ -5,8 +5,8 @@ use lightcone_engine::rule;
 use lightcone_engine::sim::Context;
 
 use super::{
-    Bug, ELECTION, HEARTBEAT, HEARTBEAT_INTERVAL, MIN_ELECTION_TIMEOUT, Message, Progress, Role, Server,
-    Timeouts, labels,
+    ELECTION, HEARTBEAT, HEARTBEAT_INTERVAL, MIN_ELECTION_TIMEOUT, Message, Progress, Role, Server, Timeouts,
+    labels,
 };
 
 /// The label shown along a server's timeline while it is the leader. It is followed by the term.
@@ -23,6 +23,7 @@ impl Server {
     pub(super) fn election_timeout(&self, cx: &mut Context<'_>) -> Duration {
         match self.config.timeouts {
             Timeouts::Forced => NEVER,
+            _ if !cx.keeps("random-timeout") => MIN_ELECTION_TIMEOUT,
             Timeouts::Random | Timeouts::First(_) => {
                 let extra = cx.chance("election timeout").below(MIN_ELECTION_TIMEOUT.0 / 1_000_000);
                 MIN_ELECTION_TIMEOUT + Duration::millis(extra)
@@ -73,14 +74,14 @@ impl Server {
         self.peers().for_each(|peer| cx.send_nth(peer, label, term, &request));
     }
 
-    /// Returns whether a candidate's log is at least as up-to-date as this server's (the election
+    /// Returns whether this server refuses a candidate because its log is less up-to-date (the election
     /// restriction, §5.4.1 of the Raft paper).
-    fn is_up_to_date(&self, candidate: LastEntry) -> bool {
-        match self.config.bug {
-            Some(Bug::NoLogCheck) => true,
-            Some(Bug::LongestLog) => candidate.1 >= self.last_index(),
-            _ => candidate >= (self.last_term(), self.last_index()),
-        }
+    fn refuses_log(&self, candidate: LastEntry, cx: &mut Context<'_>) -> bool {
+        let is_behind = candidate < (self.last_term(), self.last_index());
+        let is_shorter = candidate.1 < self.last_index();
+        // The way in which logs are compared is irrelevant if they are not compared at all.
+        let has_terms = cx.is_struck("up-to-date") || cx.guard("last-term", is_behind != is_shorter);
+        cx.guard("up-to-date", if has_terms { is_behind } else { is_shorter })
     }
 
     /// Handles a `RequestVote`. `is_term_new` means that the request raised this server's term, which has not
@@ -97,9 +98,9 @@ impl Server {
         let mut is_granted = false;
         if term < self.term {
             rule!(cx, "old");
-        } else if self.voted_for.is_some_and(|vote| vote != from) {
+        } else if cx.guard("one-vote", self.voted_for.is_some_and(|vote| vote != from)) {
             rule!(cx, "voted");
-        } else if !self.is_up_to_date(last) {
+        } else if self.refuses_log(last, cx) {
             rule!(cx, "behind");
         } else {
             rule!(cx, "grant");
@@ -131,7 +132,7 @@ impl Server {
             rule!(cx, "leads");
         } else if silence.is_some_and(|silence| silence < MIN_ELECTION_TIMEOUT) {
             rule!(cx, "heard");
-        } else if !self.is_up_to_date(last) {
+        } else if self.refuses_log(last, cx) {
             rule!(cx, "behind");
         } else {
             rule!(cx, "grant");
@@ -144,11 +145,11 @@ impl Server {
 
     /// Counts a granted vote, ignoring late votes from earlier terms.
     pub(super) fn on_vote(&mut self, from: NodeId, term: u32, is_pre_vote: bool, cx: &mut Context<'_>) {
-        let expected = match is_pre_vote {
-            true => (Role::PreCandidate, term.wrapping_sub(1)),
-            false => (Role::Candidate, term),
+        let is_stale = match is_pre_vote {
+            true => self.role != Role::PreCandidate || term.wrapping_sub(1) != self.term,
+            false => self.role != Role::Candidate || cx.guard("vote-term", term != self.term),
         };
-        if (self.role, self.term) != expected {
+        if is_stale {
             rule!(cx, "stale");
             return;
         }

@@ -6,7 +6,7 @@ use lightcone_engine::rule;
 use lightcone_engine::sim::Context;
 
 use super::{
-    Bug, Entry, HEARTBEAT, HEARTBEAT_INTERVAL, MIN_ELECTION_TIMEOUT, Message, Progress, Role, Server, labels,
+    Entry, HEARTBEAT, HEARTBEAT_INTERVAL, MIN_ELECTION_TIMEOUT, Message, Progress, Role, Server, labels,
 };
 
 const APPEND_ENTRIES: &str = "AppendEntries";
@@ -80,7 +80,7 @@ impl Server {
         cx: &mut Context<'_>,
     ) -> Option<u32> {
         // 1. Reject a leader of an earlier term.
-        if term < self.term {
+        if cx.guard("old-leader", term < self.term) {
             rule!(cx, "old");
             return None;
         }
@@ -90,9 +90,10 @@ impl Server {
         self.reset_election_timer(cx);
 
         // 2. The consistency check: the log must hold the entry before the new ones.
-        let is_checked = !(self.has_bug(Bug::UncheckedHeartbeat) && entries.is_empty());
         rule!(cx, "follow", ownPrevTerm = self.term_at(prev_index));
-        if is_checked && self.term_at(prev_index) != Some(prev_term) {
+        if cx.guard("consistency", self.term_at(prev_index) != Some(prev_term))
+            && (!entries.is_empty() || cx.keeps("check-heartbeats"))
+        {
             rule!(cx, "mismatch");
             return None;
         }
@@ -101,13 +102,14 @@ impl Server {
         let last_new = prev_index + entries.len() as u32;
         let old = self.log.get(prev_index as usize..).unwrap_or_default();
         let same = old.iter().zip(entries).take_while(|(old, new)| old.term == new.term).count();
-        let has_new = same < entries.len();
-        let deletes = same < old.len() && (has_new || self.has_bug(Bug::AlwaysTruncate));
+        let (has_new, has_extra) = (same < entries.len(), same < old.len());
+        let deletes = has_extra && (has_new || !cx.keeps("only-conflicts"));
         let kept = prev_index + same as u32;
         rule!(
             cx,
             "entries",
-            firstConflict = deletes.then_some(kept + 1),
+            firstConflict = (has_extra && has_new).then_some(kept + 1),
+            firstExtra = has_extra.then_some(kept + 1),
             firstNew = has_new.then_some(kept + 1)
         );
         if deletes {
@@ -163,7 +165,8 @@ impl Server {
         cx: &mut Context<'_>,
     ) {
         let last_index = self.last_index();
-        let matched = if self.has_bug(Bug::WrongMatchIndex) { last_index } else { index.min(last_index) };
+        let matched =
+            if cx.guard("reply-index", is_success && index < last_index) { index } else { last_index };
         let peer = &mut self.progress[from.index()];
         let next_index = peer.next_index;
         peer.is_active = self.config.check_quorum;
@@ -196,7 +199,7 @@ impl Server {
     fn advance_commit_index(&mut self, is_success: bool, cx: &mut Context<'_>) {
         let is_committed = |&index: &u32| {
             self.is_quorum(|peer| peer.match_index >= index)
-                && (self.term_at(index) == Some(self.term) || self.has_bug(Bug::OldTermCommit))
+                && !cx.guard("own-term", self.term_at(index) != Some(self.term))
         };
         if let Some(index) = (self.commit_index + 1..=self.last_index()).rfind(is_committed) {
             rule!(

@@ -33,9 +33,15 @@ pub struct Cluster {
 impl Cluster {
     /// Creates a cluster of followers in `term`, one for each log in `logs`.
     pub fn new(config: Config, term: u32, logs: &[&str]) -> Self {
+        Self::without(&[], config, term, logs)
+    }
+
+    /// Creates a cluster like [`Self::new`], whose servers leave out the safeguards in `struck`.
+    pub fn without(struck: &[&str], config: Config, term: u32, logs: &[&str]) -> Self {
         let logs: Vec<Vec<Entry>> = logs.iter().map(|log| entries(log)).collect();
         let mut setup = RunSpec::of(scenes::OPENING).setup();
         setup.nodes = vec![setup.nodes[0].clone(); logs.len()];
+        setup.script.strike(struck.iter().map(|id| (*id).to_owned()).collect());
         setup.spawn = Arc::new(move |node| {
             let state = Persistent { term, voted_for: None, log: logs[node.index()].clone() };
             Box::new(Server::new(node, config, state, 0))

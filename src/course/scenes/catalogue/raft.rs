@@ -16,8 +16,9 @@
 //! D. Ongaro and J. Ousterhout, *In Search of an Understandable Consensus Algorithm* (extended version,
 //! 2014): the five properties are from Figure 3, and the initial logs from Figures 7 and 8.
 
-mod audit;
+pub(crate) mod audit;
 mod claims;
+mod disks;
 mod narration;
 mod search;
 
@@ -27,7 +28,7 @@ use lightcone_engine::base::{Duration, NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{Dial, Icon, Limits, Member, NodeSpec, Role, Script, Topology, Unit};
 use lightcone_programs::customer::{READ, WRITE};
 use lightcone_programs::raft::client::Client;
-use lightcone_programs::raft::{self, Bug, Config, Persistent, Server, Timeouts};
+use lightcone_programs::raft::{Config, Initial, Persistent, Server, Timeouts, labels};
 use lightcone_words::say;
 
 use crate::scenes::dials::choices;
@@ -81,6 +82,7 @@ pub(in crate::scenes) static ENTRY: Entry = Entry {
         Member::new("C2", "Bob").icon(Icon::Man),
     ],
     overridden: |dials| (!dials.get(LOGS).is_empty()).then_some("nodes"),
+    strikes: Some(&BUG),
     orders: &[("write", say!("order.raft.write"))],
     breaches: &[
         breach!("raft.election-safety"),
@@ -101,20 +103,21 @@ pub(in crate::scenes) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-const BUG: DialOf<Option<Bug>> = choices!(
+/// The mistakes that lessons and released links name, each with the ID of the safeguard that it strikes out.
+const BUG: DialOf<&str> = choices!(
     "bug",
     say!("dial.raft.bug"),
     say!("dial.raft.bug.effect"),
     [
-        ("none", say!("dial.raft.bug.none"), None),
-        ("old-term-commit", say!("dial.raft.bug.old-term-commit"), Some(Bug::OldTermCommit)),
-        ("no-log-check", say!("dial.raft.bug.no-log-check"), Some(Bug::NoLogCheck)),
-        ("longest-log", say!("dial.raft.bug.longest-log"), Some(Bug::LongestLog)),
-        ("unchecked-heartbeat", say!("dial.raft.bug.unchecked-heartbeat"), Some(Bug::UncheckedHeartbeat)),
-        ("always-truncate", say!("dial.raft.bug.always-truncate"), Some(Bug::AlwaysTruncate)),
-        ("wrong-match-index", say!("dial.raft.bug.wrong-match-index"), Some(Bug::WrongMatchIndex)),
-        ("volatile-vote", say!("dial.raft.bug.volatile-vote"), Some(Bug::VolatileVote)),
-        ("volatile-log", say!("dial.raft.bug.volatile-log"), Some(Bug::VolatileLog)),
+        ("none", say!("dial.raft.bug.none"), ""),
+        ("old-term-commit", say!("dial.raft.bug.old-term-commit"), "own-term"),
+        ("no-log-check", say!("dial.raft.bug.no-log-check"), "up-to-date"),
+        ("longest-log", say!("dial.raft.bug.longest-log"), "last-term"),
+        ("unchecked-heartbeat", say!("dial.raft.bug.unchecked-heartbeat"), "check-heartbeats"),
+        ("always-truncate", say!("dial.raft.bug.always-truncate"), "only-conflicts"),
+        ("wrong-match-index", say!("dial.raft.bug.wrong-match-index"), "reply-index"),
+        ("volatile-vote", say!("dial.raft.bug.volatile-vote"), "save-vote"),
+        ("volatile-log", say!("dial.raft.bug.volatile-log"), "save-log"),
     ],
     "none",
 );
@@ -249,12 +252,19 @@ const LENGTH: DialOf<Duration> = DialOf::time(Dial::nanos(
 /// The one-way latency of every link.
 const DELAY: Duration = Duration::millis(20);
 
-/// Creates the Raft servers in their initial states.
-fn servers(dials: Dials<'_>) -> Vec<Server> {
+/// Returns whether the run is one of this scene in which only the user makes a server time out.
+pub(crate) fn has_elections_by_hand(dials: Dials<'_>) -> bool {
+    dials.scene.id == SCENE.id && dials.get(ELECTIONS) == Timeouts::Forced
+}
+
+fn server_count(dials: Dials<'_>) -> usize {
     let logs = dials.get(LOGS);
-    let count = if logs.is_empty() { dials.get(NODES) } else { logs.len() };
-    let mut config = Config::new(count);
-    config.bug = dials.get(BUG);
+    if logs.is_empty() { dials.get(NODES) } else { logs.len() }
+}
+
+fn config(dials: Dials<'_>) -> Config {
+    let mut config = Config::new(server_count(dials));
+    config.timeouts = dials.get(ELECTIONS);
     config.no_op = dials.get(NO_OP);
     config.max_entries = dials.get(ENTRIES);
     config.pre_vote = dials.get(PRE_VOTE);
@@ -262,37 +272,28 @@ fn servers(dials: Dials<'_>) -> Vec<Server> {
     config.has_clients = dials.get(CLIENTS).0 > 0;
     config.has_unique_values = dials.get(UNIQUE_VALUES);
     config.has_full_labels = dials.get(FULL_LABELS);
-    let terms = |log: &'static str| log.bytes().map(|digit| u32::from(digit - b'0'));
-    let term = logs.iter().flat_map(|(log, _)| terms(log)).max().unwrap_or(0);
-    // Infer the latest term's leader from its entries. Each server whose earlier log was not ahead of the
-    // leader's is shown as having voted for it.
-    let leader = logs.iter().position(|(log, _)| terms(log).any(|own| own == term));
-    let end_before = |index: usize| {
-        let earlier = || terms(logs[index].0).filter(|own| *own < term);
-        (earlier().max(), earlier().count())
-    };
-    let server = |me: NodeId| {
-        config.timeouts = match dials.get(ELECTIONS) {
-            Timeouts::First(_) if me.index() > 0 => Timeouts::Random,
-            timeouts => timeouts,
-        };
-        let (log, commit_index) = logs.get(me.index()).copied().unwrap_or_default();
-        // Each entry writes its term, so that entries of different terms can be told apart by their commands.
-        let log = terms(log).map(|term| raft::Entry::write(term, term)).collect();
-        let vote = leader.filter(|leader| end_before(me.index()) <= end_before(*leader));
-        Server::new(me, config, Persistent { term, voted_for: None, log }, commit_index)
-            .showing_vote(vote.map(|leader| NodeId(leader as u16)))
-    };
-    NodeId::first(count).map(server).collect()
+    config
+}
+
+fn timeouts(config: Config, server: NodeId) -> Timeouts {
+    match config.timeouts {
+        Timeouts::First(_) if server.index() > 0 => Timeouts::Random,
+        timeouts => timeouts,
+    }
 }
 
 fn stage(dials: Dials<'_>) -> Stage {
-    let (servers, (clients, are_patient), length) = (servers(dials), dials.get(CLIENTS), dials.get(LENGTH));
-    let count = servers.len();
+    let (config, (clients, are_patient), length) = (config(dials), dials.get(CLIENTS), dials.get(LENGTH));
+    let count = config.servers;
     let mut nodes: Vec<NodeSpec> =
         (1..=count).map(|nth| NodeSpec::new(format!("S{nth}"), Role::Satellite)).collect();
     nodes.extend((1..=clients).map(|nth| NodeSpec::new(format!("C{nth}"), Role::Client)));
     let mut script = Script::default();
+    for (node, initial) in NodeId::first(count).zip(disks::initial_states(dials)) {
+        if initial != Initial::default() || matches!(timeouts(config, node), Timeouts::First(_)) {
+            script.give_disk(node, labels::INITIAL, &initial);
+        }
+    }
     // The clients take turns. Each writes, reads a second later, and so on. Every write has a unique value.
     for client in 0..clients as u64 {
         for nth in 0..dials.get(OPERATIONS) {
@@ -307,13 +308,16 @@ fn stage(dials: Dials<'_>) -> Stage {
     Stage {
         topology: Topology::mesh(nodes.len(), DELAY),
         nodes,
-        spawn: Arc::new(move |node| match servers.get(node.index()) {
-            Some(server) => Box::new(server.clone()),
-            None if are_patient => {
-                let nth = node.0 - count as u16;
+        spawn: Arc::new(move |node| match node.0.checked_sub(count as u16) {
+            None => {
+                let mut own = config;
+                own.timeouts = timeouts(config, node);
+                Box::new(Server::new(node, own, Persistent::default(), 0))
+            }
+            Some(nth) if are_patient => {
                 Box::new(Client::patient(count as u16, NodeId(nth), u32::from(nth) + 2))
             }
-            None => Box::new(Client::new(count as u16)),
+            Some(_) => Box::new(Client::new(count as u16)),
         }),
         script,
         horizon: TrueTime::ZERO + length,

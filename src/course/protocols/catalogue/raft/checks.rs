@@ -1,23 +1,57 @@
 //! Raft's liveness, and the observations about its runs. The scene's claims cover its safety.
 
+#[path = "elections.rs"]
+mod elections;
+#[path = "impossible.rs"]
+mod impossible;
+#[path = "violations.rs"]
+mod violations;
+
 use lightcone_engine::base::{EventId, MessageId, NodeId};
-use lightcone_engine::sim::{self, EventKind, NodeStatus, Trace};
+use lightcone_engine::sim::{self, Engine, EventKind, NodeStatus, RESTART_WITHOUT_DISK};
 use lightcone_programs::customer::WROTE;
-use lightcone_programs::raft::{Role, Server, labels};
+use lightcone_programs::raft::{Entry, Role, Server, labels};
 use lightcone_words::{say, translated};
 
 use super::observations::Values;
 use super::{
     PropertyState, absence, events, first_waiting, name_at, names, operations, reachable, running, servers,
 };
-use crate::scenes::Evidence;
+use crate::scenes::{Evidence, has_elections_by_hand};
 
 /// Checks that every write is answered, and that a leader keeps a majority up to date.
 pub(super) fn progress(run: &Evidence<'_>) -> PropertyState {
+    if let Some(detail) = awaited_timeout(run) {
+        return PropertyState::Unknown(detail);
+    }
+    let has_request = run.trace().notes().any(|note| note.kind.is_operation());
     match (operations::answered(run), replication(run)) {
         (PropertyState::Holds | PropertyState::Unknown(_), pending @ PropertyState::Pending(..)) => pending,
+        // In an empty run, an election may be all that the user wants to see.
+        (_, PropertyState::Holds) if run.dials().is_empty_run() && !has_request => PropertyState::Holds,
         (answered, _) => answered,
     }
+}
+
+/// Describes a cluster that lacks a working leader only because the user, who starts each election, has yet to start
+/// a successful one.
+fn awaited_timeout(run: &Evidence<'_>) -> Option<String> {
+    if !has_elections_by_hand(run.dials()) {
+        return None;
+    }
+    let size = cluster_size(run);
+    let has_majority = |node| reachable(run, node).iter().filter(|it| it.index() < size).count() > size / 2;
+    if working_leader(run).is_some_and(has_majority) {
+        return None;
+    }
+    if !elections::has_begun(run) {
+        return Some(translated!("property.raft.no-timeout").to_owned());
+    }
+    if !NodeId::first(size).any(|node| run.engine.status(node) == NodeStatus::Up && has_majority(node)) {
+        return None;
+    }
+    let PropertyState::Pending(detail, _) = replication(run) else { return None };
+    Some(elections::standing(run).unwrap_or_else(|| say!("property.raft.awaits-timeout", detail)))
 }
 
 fn cluster_size(run: &Evidence<'_>) -> usize {
@@ -31,9 +65,22 @@ fn leader<'a>(run: &Evidence<'a>) -> Option<(NodeId, &'a Server)> {
     servers.filter(|it| it.1.role() == Role::Leader).max_by_key(|it| it.1.term())
 }
 
-/// Returns whether any server, even one that has crashed since, has won a term after `term`.
-pub(in crate::protocols) fn is_deposed(trace: &Trace, term: u32) -> bool {
-    trace.events().any(|it| trace.label_word(it) == labels::LEADS && trace.label_number(it) > Some(term))
+/// Returns whether any server, even one that has crashed since, has won a term after `term`. That no longer counts once
+/// so many disks are lost that only a minority knows of a later term.
+pub(in crate::protocols) fn is_deposed(engine: &Engine, term: u32) -> bool {
+    let (trace, nodes) = (engine.trace(), &engine.setup().nodes);
+    let (mut is_won, mut has_lost_disk, mut is_later) = (false, false, vec![false; trace.nodes()]);
+    for event in trace.events() {
+        let is_later = &mut is_later[trace.node(event).index()];
+        match trace.label_word(event) {
+            labels::LEADS => is_won |= trace.label_number(event) > Some(term),
+            labels::TERM => *is_later = trace.label_number(event) > Some(term),
+            RESTART_WITHOUT_DISK => (has_lost_disk, *is_later) = (true, false),
+            _ => {}
+        }
+    }
+    let size = nodes.iter().filter(|node| node.role != sim::Role::Client).count();
+    is_won && (!has_lost_disk || is_later.iter().filter(|it| **it).count() > size / 2)
 }
 
 /// Checks that a running leader can reach a majority of running servers, and that a majority has applied its log.
@@ -43,7 +90,7 @@ fn replication(run: &Evidence<'_>) -> PropertyState {
     let Some((id, leader)) = leader(run) else {
         return PropertyState::Pending(translated!("property.raft.no-leader").to_owned(), Vec::new());
     };
-    if is_deposed(run.trace(), leader.term()) {
+    if is_deposed(run.engine, leader.term()) {
         let detail = say!("property.raft.deposed", node = run.trace().shown_name(id), term = leader.term());
         return PropertyState::Pending(detail, vec![id]);
     }
@@ -106,18 +153,23 @@ fn last_written(run: &Evidence<'_>) -> Option<u32> {
 pub(super) fn is_write_committed(run: &Evidence<'_>) -> bool {
     let written = last_written(run);
     written.zip(leader(run)).is_some_and(|(value, (_, server))| {
-        server.log().iter().take(server.commit_index() as usize).any(|entry| entry.value == Some(value))
+        server.log().iter().take(server.commit_index() as usize).any(|entry| is_request(entry, value))
     })
+}
+
+/// Returns whether `entry` is a client's write of `value`. An entry of an initial log can have the same value.
+fn is_request(entry: &Entry, value: u32) -> bool {
+    entry.session.is_some() && entry.value == Some(value)
 }
 
 /// Names the `lost` value of an acknowledged write that the log of the current leader lacks.
 pub(super) fn lost_write(run: &Evidence<'_>) -> Option<Values> {
     let (_, server) = leader(run)?;
-    if is_deposed(run.trace(), server.term()) {
+    if is_deposed(run.engine, server.term()) {
         return None;
     }
     let mut written = events(run, EventKind::Decide, WROTE).filter_map(|it| run.trace().label_number(it));
-    let lost = written.find(|value| server.log().iter().all(|entry| entry.value != Some(*value)))?;
+    let lost = written.find(|value| server.log().iter().all(|entry| !is_request(entry, *value)))?;
     Some(vec![("lost", lost.to_string())])
 }
 
@@ -145,11 +197,28 @@ pub(super) fn disruption(run: &Evidence<'_>) -> Option<Values> {
 /// Returns the leader, unless it is paused or deposed.
 fn working_leader(run: &Evidence<'_>) -> Option<NodeId> {
     let (node, server) = leader(run)?;
-    (run.engine.status(node) == NodeStatus::Up && !is_deposed(run.trace(), server.term())).then_some(node)
+    (run.engine.status(node) == NodeStatus::Up && !is_deposed(run.engine, server.term())).then_some(node)
 }
 
 fn is_leader_deposed(run: &Evidence<'_>) -> bool {
-    leader(run).is_some_and(|(_, server)| is_deposed(run.trace(), server.term()))
+    leader(run).is_some_and(|(_, server)| is_deposed(run.engine, server.term()))
+}
+
+/// Returns whether a majority has left the term of every server but one that believes that it leads.
+fn are_rivals_deposed(run: &Evidence<'_>) -> bool {
+    let servers = NodeId::first(cluster_size(run)).filter_map(|node| run.state::<Server>(node));
+    servers.filter(|it| it.role() == Role::Leader && !is_deposed(run.engine, it.term())).count() <= 1
+}
+
+/// Names the follower that was `wiped` by the last restart, if it has the leader's whole log again.
+fn refilled(run: &Evidence<'_>) -> Option<Values> {
+    let trace = run.trace();
+    let restart = trace.events().rfind(|it| trace.kind(*it) == EventKind::Restart)?;
+    let ((id, leader), node) = (leader(run)?, trace.node(restart));
+    if trace.label_word(restart) != RESTART_WITHOUT_DISK || node == id || leader.log().is_empty() {
+        return None;
+    }
+    (run.state::<Server>(node)?.log() == leader.log()).then(|| vec![("wiped", name_at(run, restart))])
 }
 
 fn leader_without_majority(run: &Evidence<'_>) -> Option<Values> {
@@ -201,5 +270,24 @@ pub(super) const TABLE: super::Table = super::Table {
         ("write-committed", super::Plain(is_write_committed)),
         ("lost-write", super::Naming(lost_write)),
         ("disruption", super::Naming(disruption)),
+        ("rivals-deposed", super::Plain(are_rivals_deposed)),
+        ("log-refilled", super::Naming(refilled)),
+        ("votes-won", super::Naming(elections::victory)),
+        ("votes-lacking", super::Naming(elections::defeat)),
+        ("vote-wiped", super::Naming(violations::wiped_vote)),
+        ("vote-unsaved", super::Naming(violations::unsaved_vote)),
+        ("entries-conflict", super::Naming(violations::conflict)),
+        ("servers-wiped", super::Naming(violations::wiped_servers)),
+        ("term-reused", super::Naming(violations::reused_term)),
+        ("raft-overruled", super::Plain(violations::is_overruled)),
+        ("term-won-twice", super::Naming(violations::two_leaders)),
+        ("timeouts-coincide", super::Naming(elections::simultaneous)),
+        ("logs-impossible", super::Plain(impossible::has_broken_logs)),
+        ("log-term-falls", super::Naming(impossible::falling_term)),
+        ("log-term-ahead", super::Naming(impossible::entry_ahead)),
+        ("logs-mismatch", super::Naming(impossible::mismatched_logs)),
+        ("log-term-begins-twice", super::Naming(impossible::two_beginnings)),
+        ("log-term-without-majority", super::Naming(impossible::term_without_majority)),
+        ("vote-ahead", super::Naming(impossible::vote_ahead)),
     ],
 };

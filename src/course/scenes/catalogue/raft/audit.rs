@@ -5,8 +5,8 @@
 //! including crashed servers.
 
 use lightcone_engine::base::{EventId, NodeId};
-use lightcone_engine::sim::{EventKind, Trace};
-use lightcone_programs::raft::{Entry, Message, labels};
+use lightcone_engine::sim::{EventKind, RESTART_WITHOUT_DISK, Trace};
+use lightcone_programs::raft::{Entry, Initial, Message, Persistent, labels};
 
 use crate::scenes::Evidence;
 
@@ -19,19 +19,21 @@ pub(super) const LOG_MATCHING: &str = "log-matching";
 /// The claim ID of Raft's Leader Completeness property.
 pub(super) const LEADER_COMPLETENESS: &str = "leader-completeness";
 /// The claim ID of Raft's State Machine Safety property.
-pub(super) const STATE_MACHINE_SAFETY: &str = "state-machine-safety";
+pub(crate) const STATE_MACHINE_SAFETY: &str = "state-machine-safety";
 
 /// A Raft server's state, as reconstructed from the trace so far.
 #[derive(Clone, Default)]
-pub(super) struct Replica {
+pub(crate) struct Replica {
     pub term: u32,
+    /// The candidate that the server has voted for in its current term.
+    pub vote: Option<NodeId>,
     pub log: Vec<Entry>,
     pub commit_index: usize,
     pub is_leader: bool,
     /// The servers that have voted for this server in its current term.
     pub voters: Vec<NodeId>,
     /// The log as persisted on the server's disk.
-    disk: Vec<Entry>,
+    pub disk: Vec<Entry>,
     /// The log that would result from the input that the server is currently handling. It is adopted only if
     /// the trace then shows that the server changed its log.
     next_log: Vec<Entry>,
@@ -39,7 +41,7 @@ pub(super) struct Replica {
 
 /// A log entry that some server has treated as committed.
 #[derive(Clone, Copy)]
-pub(super) struct Committed {
+pub(crate) struct Committed {
     pub entry: Entry,
     /// The first server that committed the entry. `term` is that server's term at the time.
     pub by: NodeId,
@@ -48,7 +50,7 @@ pub(super) struct Committed {
 
 /// The first violation of one of Raft's safety properties.
 #[derive(Clone, Copy)]
-pub(super) struct Violation {
+pub(crate) struct Violation {
     pub claim: &'static str,
     pub event: EventId,
     /// The server that violates the property. `other` is the server that it conflicts with.
@@ -59,7 +61,7 @@ pub(super) struct Violation {
 }
 
 /// The state of the whole Raft cluster, reconstructed from a prefix of the trace.
-pub(super) struct Audit {
+pub(crate) struct Audit {
     pub replicas: Vec<Replica>,
     /// The entries committed so far, in log order.
     pub committed: Vec<Committed>,
@@ -70,15 +72,23 @@ pub(super) struct Audit {
 
 impl Audit {
     /// Creates an audit with the cluster's initial state.
-    pub(super) fn new(run: &Evidence<'_>) -> Self {
+    pub(crate) fn new(run: &Evidence<'_>) -> Self {
         let mut audit =
             Self { replicas: Vec::new(), committed: Vec::new(), leaders: Vec::new(), violations: Vec::new() };
-        for (server, by) in super::servers(run.dials()).iter().zip(NodeId::first(run.trace().nodes())) {
-            let (term, log, commit_index) =
-                (server.term(), server.log().to_vec(), server.commit_index() as usize);
+        let states = super::disks::initial_states(run.dials());
+        for (server, by) in states.into_iter().zip(NodeId::first(run.trace().nodes())) {
+            let Initial { state: Persistent { term, voted_for: vote, log }, commit_index, .. } = server;
+            let commit_index = commit_index as usize;
             let new = log[..commit_index].iter().skip(audit.committed.len());
             audit.committed.extend(new.map(|&entry| Committed { entry, by, term: entry.term }));
-            audit.replicas.push(Replica { term, disk: log.clone(), log, commit_index, ..Replica::default() });
+            audit.replicas.push(Replica {
+                term,
+                vote,
+                disk: log.clone(),
+                log,
+                commit_index,
+                ..Replica::default()
+            });
         }
         audit
     }
@@ -91,17 +101,22 @@ impl Audit {
     }
 
     /// Updates the reconstructed state with the next event, and records any violations.
-    pub(super) fn apply_event(&mut self, trace: &Trace, event: EventId) {
+    pub(crate) fn apply_event(&mut self, trace: &Trace, event: EventId) {
         let (node, kind) = (trace.node(event), trace.kind(event));
         let Some(replica) = self.replicas.get_mut(node.index()) else { return };
         let number = trace.label_number(event);
         match (kind, trace.label_word(event)) {
             (EventKind::Receive, _) => replica.receive(trace, event),
             (EventKind::Crash, _) | (EventKind::Local, labels::STEPS_DOWN) => replica.is_leader = false,
+            (EventKind::Restart, RESTART_WITHOUT_DISK) => *replica = Replica::default(),
             (EventKind::Restart, _) => (replica.log, replica.commit_index) = (replica.disk.clone(), 0),
             (EventKind::Write, labels::TERM) if number != Some(replica.term) => {
-                replica.term = number.unwrap_or(0);
+                (replica.term, replica.vote) = (number.unwrap_or(0), None);
                 replica.voters.clear();
+            }
+            (EventKind::Send, labels::REQUEST_VOTE) => replica.vote = Some(node),
+            (EventKind::Send, labels::GRANTED) => {
+                replica.vote = trace.message(event).map(|it| trace.receiver(it));
             }
             (EventKind::Local, labels::APPENDS | labels::NO_OP) => {
                 replica.next_log.clone_from(&replica.log);
@@ -118,7 +133,8 @@ impl Audit {
             (EventKind::Decide, labels::LEADS) => {
                 replica.is_leader = true;
                 let term = replica.term;
-                if let Some(&(_, other)) = self.leaders.iter().find(|(led, _)| *led == term) {
+                // A server that has lost its disk can win its own term again, and is still its only leader.
+                if let Some(&(_, other)) = self.leaders.iter().find(|it| it.0 == term && it.1 != node) {
                     self.violate(ELECTION_SAFETY, event, node, other, 0);
                 }
                 self.leaders.push((term, node));
@@ -199,11 +215,11 @@ impl Replica {
             Some(Message::AppendEntries { prev_index, entries, .. }) => {
                 self.next_log.clone_from(&self.log);
                 self.next_log.truncate(prev_index as usize);
+                let old = self.log.get(prev_index as usize..).unwrap_or_default();
+                let kept = old.iter().zip(&entries).take_while(|(old, new)| old.term == new.term).count();
+                self.next_log.extend(&old[..kept]);
                 // Entries are compared without their sessions, which a leader's events do not show.
-                for entry in entries {
-                    let old = self.log.get(self.next_log.len()).filter(|old| old.term == entry.term);
-                    self.next_log.push(old.copied().unwrap_or(Entry { session: None, ..entry }));
-                }
+                self.next_log.extend(entries[kept..].iter().map(|entry| Entry { session: None, ..*entry }));
             }
             _ => {}
         }
@@ -217,7 +233,7 @@ pub(super) fn shared_prefix(one: &[Entry], other: &[Entry]) -> usize {
 
 /// Checks two logs against Raft's Log Matching property: if they have the same term at an index, they must be
 /// identical up to and including it. On a violation, returns the first index at which they differ.
-pub(super) fn mismatch(one: &[Entry], other: &[Entry]) -> Option<usize> {
+pub(crate) fn mismatch(one: &[Entry], other: &[Entry]) -> Option<usize> {
     let shared = shared_prefix(one, other);
     one[shared..].iter().zip(&other[shared..]).any(|(one, other)| one.term == other.term).then_some(shared)
 }

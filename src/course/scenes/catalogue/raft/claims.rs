@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 
 use lightcone_analysis::history::{History, Level};
 use lightcone_engine::base::{Duration, TrueTime};
-use lightcone_engine::sim::{EventKind, Note};
+use lightcone_engine::sim::{EventKind, Note, RESTART_WITHOUT_DISK};
 use lightcone_programs::raft::labels;
 use lightcone_words::say;
 
 use super::audit::{self, Audit};
-use super::{BUG, CLIENTS, LOGS};
+use super::disks::initial_states;
+use super::{CLIENTS, server_count};
 use crate::scenes::catalogue::promises::{check_level, verdict};
 use crate::scenes::{Claim, Evidence, Scope, Verdict};
 
@@ -68,21 +69,28 @@ fn property(run: &Evidence<'_>, claim: &str) -> Verdict {
 }
 
 fn linearizable(run: &Evidence<'_>) -> Verdict {
+    let entries = initial_states(run.dials()).into_iter().flat_map(|it| it.state.log);
+    let mut values = BTreeSet::from_iter(entries.filter_map(|entry| char::from_digit(entry.value?, 10)));
     match run.dial(CLIENTS).0 {
         0 => Verdict::once(run.is_over),
-        _ if run.dial(LOGS).is_empty() => check_level(run, Level::Linearizable),
-        _ => linearizable_after_preset_logs(run),
+        _ if values.is_empty() => check_level(run, Level::Linearizable),
+        _ => {
+            // No edited entry is known to be committed, so all of them may be overwritten.
+            if run.dials().has_given_disks() {
+                values.insert('0');
+            }
+            linearizable_after_preset_logs(run, values)
+        }
     }
 }
 
 /// Checks linearizability for a run whose servers start with preset log entries. No client wrote those
 /// entries, and elections decide which of them survive. The check therefore tries each preset value as the
 /// register's initial value.
-fn linearizable_after_preset_logs(run: &Evidence<'_>) -> Verdict {
-    let terms: BTreeSet<char> = run.dial(LOGS).iter().flat_map(|(log, _)| log.chars()).collect();
+fn linearizable_after_preset_logs(run: &Evidence<'_>, values: BTreeSet<char>) -> Verdict {
     let (mut history, mut latest) = (History::of(run.trace()), None);
-    for term in terms {
-        history.begin_with(&term.to_string());
+    for value in values {
+        history.begin_with(&value.to_string());
         match verdict(&history, Level::Linearizable, run.is_over) {
             Verdict::Broken(event) => latest = latest.max(event),
             unbroken => return unbroken,
@@ -91,10 +99,12 @@ fn linearizable_after_preset_logs(run: &Evidence<'_>) -> Verdict {
     Verdict::Broken(latest)
 }
 
-/// Checks that correct Raft satisfies all its safety properties. Always holds if the run has a deliberate bug
-/// enabled. Violations after the first forged message are ignored.
+/// Checks that correct Raft satisfies all its safety properties. Always holds if a safeguard is struck
+/// out, or a disk was edited or lost. Violations after the first forged message are ignored.
 fn safe(run: &Evidence<'_>) -> Verdict {
-    if run.dial(BUG).is_some() {
+    let trace = run.trace();
+    let has_lost_disk = trace.events().any(|event| trace.label_word(event) == RESTART_WITHOUT_DISK);
+    if !run.spec.struck().is_empty() || run.dials().has_given_disks() || has_lost_disk {
         return Verdict::Holds;
     }
     let forged = run.first_forged();
@@ -112,7 +122,7 @@ fn safe(run: &Evidence<'_>) -> Verdict {
 /// Returns the clients' operations, except those left unfinished by a client crash.
 fn requests<'r>(run: &'r Evidence<'_>) -> impl Iterator<Item = Note<'r>> {
     let trace = run.trace();
-    let servers = super::servers(run.dials()).len();
+    let servers = server_count(run.dials());
     let is_forgotten = move |note: &Note<'_>| {
         let is_crash = |event| trace.kind(event) == EventKind::Crash && trace.node(event) == note.node;
         note.to.is_none() && trace.events().any(|event| is_crash(event) && trace.at(event) >= note.from)

@@ -2,7 +2,7 @@
 //! property was violated.
 
 use lightcone_engine::base::{EventId, NodeId};
-use lightcone_engine::sim::{EventKind, Trace};
+use lightcone_engine::sim::{EventKind, RESTART_WITHOUT_DISK, Trace};
 use lightcone_programs::raft::{Entry, labels};
 use lightcone_programs::round::majority;
 use lightcone_words::{say, translated};
@@ -85,6 +85,7 @@ fn sentence(trace: &Trace, event: EventId, before: &Replica, audit: &Audit) -> O
         (EventKind::Decide, labels::APPLIES) => say!("raft.applies", name, entries = commands(committed)),
         (EventKind::Local, labels::NOT_LEADER) => say!("raft.not-leader", name),
         (EventKind::Crash, _) => say!("raft.crashes", name),
+        (EventKind::Restart, RESTART_WITHOUT_DISK) => say!("raft.restarts-empty", name),
         (EventKind::Restart, _) if lost.is_empty() => say!("raft.restarts", name),
         (EventKind::Restart, _) => say!("raft.restarts-without", name, lost),
         _ => return None,

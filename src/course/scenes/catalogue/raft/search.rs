@@ -12,8 +12,8 @@ use super::audit::{
     ELECTION_SAFETY, LEADER_COMPLETENESS, LOG_MATCHING, STATE_MACHINE_SAFETY, mismatch, shared_prefix,
 };
 use super::{BUG, ENTRIES, NO_OP, SCENE};
-use crate::scenes::RunSpec;
 use crate::scenes::extras::conversations::{Bounds, ConversationPlan};
+use crate::scenes::{RunSpec, struck};
 
 pub(super) static PLAN: ConversationPlan = ConversationPlan {
     run,
@@ -50,16 +50,16 @@ fn may_time_out(node: &IsolatedNode, max_term: u32) -> bool {
     server(node).is_some_and(|server| server.role() == Role::Leader || server.term() < max_term)
 }
 
-/// Derives a three-server run for the search from the learner's run, `learners`. Only three settings are
-/// kept: the injected bug, no-op entries, and the number of entries per message. Pre-vote and check-quorum
-/// stay off, because they depend on timing.
+/// Derives a three-server run for the search from the learner's run, `learners`. It keeps only the struck
+/// safeguards, no-op entries, and the number of entries per message. Pre-vote and check-quorum stay off,
+/// because they depend on timing.
 fn run(learners: &RunSpec) -> Result<RunSpec, BadSetting> {
     let mut settings = learners.settings().clone();
     settings.assume.clear();
     let is_kept = |name: &str| {
         [BUG.dial.id, NO_OP.dial.id, ENTRIES.dial.id].iter().any(|id| name.strip_prefix("raft.") == Some(id))
     };
-    settings.dials.retain(|name, _| is_kept(name));
+    settings.dials.retain(|name, _| is_kept(name) || struck::safeguard_of(name).is_some());
     let mut run = RunSpec::of(&SCENE);
     run.set(settings)?;
     run.with_dials(&[("raft.nodes", "3"), ("raft.elections", "random")])
