@@ -20,7 +20,8 @@ use serde::de::DeserializeOwned;
 /// A bound on the numbers in a valid message, below which a handler's arithmetic cannot overflow.
 pub(crate) const MAX_NUMBER: u64 = 1 << 60;
 
-const DISK: &str = "disk";
+/// The key of the one value on a node's disk.
+pub(crate) const DISK: &str = "disk";
 
 /// A protocol's message. It is displayed on its arrow.
 pub trait Message: Display + Serialize + DeserializeOwned {

@@ -17,17 +17,16 @@ mod acceptor;
 mod messages;
 mod proposer;
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::rule;
-use lightcone_engine::sim::Card;
+use lightcone_engine::sim::{Card, Script};
 use serde::{Deserialize, Serialize};
 
 pub use self::messages::{Ballot, City, Message, Proposal};
 use crate::ProgramEntry;
-use crate::net::{MAX_NUMBER, Net, Node, item};
+use crate::net::{DISK, MAX_NUMBER, Net, Node, item};
 
 /// The program's entry in the catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
@@ -44,6 +43,21 @@ pub struct Members {
     pub proposers: Vec<Proposer>,
     /// The acceptors.
     pub acceptors: Vec<NodeId>,
+    /// The acceptors' disks that are not empty at the start.
+    pub given: Vec<GivenDisk>,
+    /// Whether a proposer waits for the command `propose` before its first ballot.
+    pub waits_for_command: bool,
+}
+
+/// What an acceptor's disk holds before the run starts.
+#[derive(Clone, Copy, Debug)]
+pub struct GivenDisk {
+    /// The acceptor.
+    pub node: NodeId,
+    /// The highest ballot that it has promised.
+    pub promised: Option<Ballot>,
+    /// The last proposal that it has accepted.
+    pub accepted: Option<Proposal>,
 }
 
 /// A proposer's configuration.
@@ -53,7 +67,7 @@ pub struct Proposer {
     pub node: NodeId,
     /// The value that it proposes if no acceptor reports one.
     pub wish: City,
-    /// The time from its start to its first ballot.
+    /// The time from its start or restart to its next ballot.
     pub first_ballot: Duration,
 }
 
@@ -61,6 +75,19 @@ impl Members {
     /// Returns the smallest number of acceptors that is more than half of them.
     pub fn majority(&self) -> usize {
         self.acceptors.len() / 2 + 1
+    }
+
+    /// Makes `script` put the [`given`](Self::given) state on the acceptors' disks.
+    pub fn give_disks(&self, script: &mut Script) {
+        for &GivenDisk { node, promised, accepted } in &self.given {
+            script.give_disk(node, DISK, &Disk { promised, accepted, ..Disk::default() });
+        }
+    }
+
+    /// Returns the highest ballot on the given disks, or 0. A proposer that reused one could give it a second value.
+    fn highest_given_ballot(&self) -> Ballot {
+        let highest = |disk: &GivenDisk| disk.promised.max(disk.accepted.map(|it| it.0));
+        self.given.iter().filter_map(highest).max().unwrap_or(0)
     }
 
     /// Returns the index of `node` among the proposers, or `None` for an acceptor.
@@ -92,12 +119,15 @@ struct Disk {
 pub struct Paxos {
     #[serde(skip)]
     members: Arc<Members>,
+    /// The fields of the disk that a struck safeguard no longer saves.
+    #[serde(skip)]
+    unsaved: Vec<&'static str>,
 
     disk: Disk,
     /// The `Prepare` or `Accept` that awaits a majority.
     request: Option<Message>,
-    /// The acceptors that have granted the request. In a set, a duplicate reply counts once.
-    replied: BTreeSet<NodeId>,
+    /// The acceptors that have granted the request, in ascending order.
+    replied: Vec<NodeId>,
     /// The reported proposal with the highest ballot.
     highest: Option<Proposal>,
     /// The ballot that the last refusal reported.
@@ -125,10 +155,19 @@ impl Node for Paxos {
 
     fn start(&mut self, cx: &mut Net<'_, '_>) {
         self.disk = cx.load();
-        rule!(cx, "start", learned = self.disk.learned, promised = self.disk.promised);
+        for (field, safeguard) in [("promised", "save-promise"), ("accepted", "save-accepted")] {
+            if cx.is_struck(safeguard) {
+                self.unsaved.push(field);
+            }
+        }
+        let asked = !self.members.waits_for_command || self.disk.ballot > 0;
+        rule!(cx, "start", learned = self.disk.learned, promised = self.disk.promised, asked);
         if self.disk.learned.is_some() {
             rule!(cx, "done");
         } else if let Some(rank) = self.members.rank(cx.me()) {
+            if !asked {
+                return rule!(cx, "idle");
+            }
             rule!(cx, "again");
             cx.timer("propose", self.members.proposers[rank].first_ballot);
         }
@@ -180,9 +219,15 @@ impl Node for Paxos {
         card.maybe("accepted", self.disk.accepted.map(proposal));
         card.value("ballot", item(self.disk.ballot));
         card.maybe("learned", self.disk.learned.map(item));
-        card.value("ignores_values", item(self.disk.ignores_values));
-        card.value("is_hasty", item(self.disk.is_hasty));
-        card.on_disk(["promised", "accepted", "ballot", "learned", "ignores_values", "is_hasty"]);
+        // The deliberate mistakes are no part of Paxos, so only a proposer that makes one shows it.
+        if self.disk.ignores_values {
+            card.value("ignores_values", item(true));
+        }
+        if self.disk.is_hasty {
+            card.value("is_hasty", item(true));
+        }
+        let fields = ["promised", "accepted", "ballot", "learned", "ignores_values", "is_hasty"];
+        card.on_disk(fields.into_iter().filter(|field| !self.unsaved.contains(field)));
         card.maybe("request", self.request.map(|request| format!("{request:?}")));
         card.keys("replied", self.replied.iter().map(|acceptor| item(acceptor.0)), 1);
         card.maybe("highest", self.highest.map(proposal));

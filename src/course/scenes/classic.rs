@@ -2,14 +2,13 @@
 //!
 //! Their lessons run sandbox programs instead, and have the same IDs, so these scenes are in no catalogue.
 
-use std::sync::Arc;
+pub(super) mod paxos;
 
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Limits, Member, NodeSpec, Role, Topology};
-use lightcone_programs::crdt::Replica;
+use lightcone_programs::crdt::{FIRST_GIFT, Replica};
 use lightcone_programs::net::{Hosted, Node};
 use lightcone_programs::ntp::Ntp;
-use lightcone_programs::paxos::{City, Members, Paxos, Proposer};
 use lightcone_programs::push_gossip::Peer;
 use lightcone_words::say;
 
@@ -36,9 +35,6 @@ pub(super) static CRDT: Entry = Entry {
     ..Entry::of(&scene("crdt", say!("scene.crdt"), say!("scene.crdt.effect"), crdt))
 };
 
-pub(super) static PAXOS: Entry =
-    Entry::of(&scene("paxos", say!("scene.paxos"), say!("scene.paxos.effect"), paxos));
-
 const fn scene(
     id: &'static str,
     title: &'static str,
@@ -64,25 +60,13 @@ fn gossip(dials: Dials<'_>) -> Stage {
 
 fn crdt(dials: Dials<'_>) -> Stage {
     const NAMES: &[&str] = &["Ann", "Bo", "Cy"];
-    let replica = |node: NodeId| Replica::new(NAMES, Duration::millis(100 + 250 * u64::from(node.0)));
-    mesh(dials, NAMES, Duration::millis(300), replica)
-}
-
-/// Returns the proposers and acceptors of the Paxos scene.
-pub(crate) fn paxos_members() -> Arc<Members> {
-    Arc::new(Members {
-        proposers: vec![
-            Proposer { node: NodeId(0), wish: City::Rome, first_ballot: Duration::millis(100) },
-            Proposer { node: NodeId(4), wish: City::Oslo, first_ballot: Duration::millis(600) },
-        ],
-        acceptors: vec![NodeId(1), NodeId(2), NodeId(3)],
-    })
-}
-
-fn paxos(dials: Dials<'_>) -> Stage {
-    const NAMES: &[&str] = &["Ann", "Vega", "Lyra", "Orion", "Bo"];
-    let members = paxos_members();
-    mesh(dials, NAMES, Duration::millis(100), move |_| Paxos::new(Arc::clone(&members)))
+    let mut stage = mesh(dials, NAMES, Duration::millis(300), |_| Replica::new(NAMES));
+    if !dials.is_empty_run() {
+        for node in NodeId::first(NAMES.len()) {
+            stage.script.give_disk(node, FIRST_GIFT, &Duration::millis(100 + 250 * u64::from(node.0)).0);
+        }
+    }
+    stage
 }
 
 /// Builds a stage on which every pair of the nodes `names` has a link with the given delay.

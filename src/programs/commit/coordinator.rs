@@ -85,7 +85,9 @@ impl Coordinator {
     fn decide(&mut self, goes: bool, cx: &mut Context<'_>) {
         if self.decided.is_none() {
             self.decided = Some(goes);
-            cx.persist("decision", &goes);
+            if cx.keeps("log-decision") {
+                cx.persist("decision", &goes);
+            }
             self.publish(goes, cx);
             if self.recovers {
                 cx.cancel_timer(DECISION_TIMEOUT);
@@ -129,13 +131,15 @@ impl Coordinator {
             rule!(cx, "late");
             return;
         }
-        if !is_yes {
+        if cx.guard("veto", !is_yes) {
             rule!(cx, "abort");
             return self.decide(false, cx);
         }
         let is_complete = self.votes.hear(0, from, true);
-        rule!(cx, "count", yesVotes = self.votes.answers().len());
-        if !is_complete {
+        let votes = self.votes.answers().len();
+        rule!(cx, "count", yesVotes = votes);
+        // Without the safeguard, a majority is enough.
+        if !is_complete && (votes < majority(self.participants.len()) || cx.keeps("all-votes")) {
             rule!(cx, "wait");
         } else if self.doubt == Doubt::Settle {
             let version = Version { term: FIRST_TERM, nth: 1, writer: cx.me() };
@@ -177,10 +181,11 @@ impl Actor for Coordinator {
             None if self.doubt == Doubt::Settle => {
                 self.participants.iter().for_each(|to| announce(*to, &Say::Known, cx));
             }
-            None => {
+            None if cx.keeps("abort-on-restart") => {
                 rule!(cx, "abort");
                 self.decide(false, cx);
             }
+            None => rule!(cx, "idle"),
         }
     }
 

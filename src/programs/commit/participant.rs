@@ -132,7 +132,8 @@ impl Participant {
     /// Persists any state changes, and only then sends the outgoing messages in `says`.
     fn end_turn(&mut self, before: &PersistentState, says: &[(NodeId, Say)], cx: &mut Context<'_>) {
         let is_doubtful = |notes: &PersistentState| notes.vote == Some(true) && notes.decided.is_none();
-        if self.notes != *before {
+        let votes_yes = before.vote.is_none() && self.notes.vote == Some(true);
+        if self.notes != *before && (!votes_yes || cx.keeps("log-vote")) {
             cx.persist("notes", &self.notes);
         }
         for (to, say) in says {
@@ -171,7 +172,9 @@ impl Participant {
         match self.doubt {
             _ if self.recovers && self.notes.vote.is_none() => {
                 rule!(cx, "unvoted");
-                self.notes.vote = Some(false);
+                if is_late || cx.keeps("no-after-abort") {
+                    self.notes.vote = Some(false);
+                }
                 self.decide(false);
             }
             Doubt::Wait | Doubt::GiveUp if is_late => return,

@@ -26,8 +26,8 @@ impl Paxos {
     /// Takes the node's next own ballot above all that it has seen, and saves it so that it is never used twice.
     fn choose_ballot(&mut self, cx: &mut Net<'_, '_>) {
         let (rank, proposers) = (self.own_rank(cx) as u64, self.members.proposers.len() as u64);
-        let mut ballot = self.disk.ballot.max(self.rival) + 1;
-        while (ballot - 1) % proposers != rank {
+        let mut ballot = self.disk.ballot.max(self.rival).max(self.members.highest_given_ballot()) + 1;
+        while cx.guard("own-ballots", (ballot - 1) % proposers != rank) {
             ballot += 1;
         }
         let own = self.wish(cx);
@@ -52,25 +52,33 @@ impl Paxos {
     ) {
         rule!(cx, "promise", forBallot = ballot, accepted);
         self.record_state("promise", cx);
-        if !matches!(self.request, Some(Message::Prepare(own)) if own == ballot) {
+        let Some(Message::Prepare(own)) = self.request else { return rule!(cx, "stale") };
+        if cx.guard("same-ballot", own != ballot) {
             return rule!(cx, "stale");
         }
         let careless = self.disk.ignores_values;
-        if !careless {
-            self.highest = self.highest.max(accepted);
+        if !careless && accepted > self.highest && (self.highest.is_none() || cx.keeps("highest")) {
+            self.highest = accepted;
         }
-        self.replied.insert(acceptor);
+        self.count_reply(acceptor, cx);
         rule!(cx, "promise", replies = self.replied.len(), highest = self.highest, careless);
-        if self.replied.len() < self.members.majority() {
+        if cx.guard("majority", self.replied.len() < self.members.majority()) {
             return rule!(cx, "wait");
         }
         // A reported value may already be chosen, so it takes precedence.
         let (branch, value) = match self.highest {
-            Some((_, reported)) => ("adopt", reported),
-            None => ("own", self.wish(cx)),
+            Some((_, reported)) if cx.keeps("adopt") => ("adopt", reported),
+            _ => ("own", self.wish(cx)),
         };
         rule!(cx, branch, value);
-        self.begin_phase(Message::Accept(ballot, value), cx);
+        self.begin_phase(Message::Accept(own, value), cx);
+    }
+
+    /// Notes that `acceptor` has granted the open request. A duplicate reply does not count.
+    fn count_reply(&mut self, acceptor: NodeId, cx: &mut Net<'_, '_>) {
+        if !cx.guard("count-once", self.replied.contains(&acceptor)) {
+            self.replied.insert(self.replied.partition_point(|it| *it < acceptor), acceptor);
+        }
     }
 
     pub(super) fn on_accepted(&mut self, acceptor: NodeId, ballot: Ballot, cx: &mut Net<'_, '_>) {
@@ -80,7 +88,7 @@ impl Paxos {
             Some(Message::Accept(own, value)) if own == ballot => value,
             _ => return rule!(cx, "stale"),
         };
-        self.replied.insert(acceptor);
+        self.count_reply(acceptor, cx);
         rule!(cx, "accepted", replies = self.replied.len(), value);
         if self.replied.len() < self.members.majority() {
             return rule!(cx, "wait");

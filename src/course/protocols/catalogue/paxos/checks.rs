@@ -2,68 +2,39 @@
 //!
 //! A value is *chosen* once a majority has accepted it in one ballot, whether or not any proposer *learns* that.
 
+#[path = "choices.rs"]
+mod choices;
+#[path = "conflict.rs"]
+mod conflict;
+#[path = "given_disks.rs"]
+mod given_disks;
+
 use std::sync::Arc;
 
 use lightcone_engine::base::{EventId, NodeId};
-use lightcone_engine::sim::{Codec, EventKind, Trace};
+use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_programs::net::Hosted;
-use lightcone_programs::paxos::{City, Members, Message, Paxos, Proposal};
+use lightcone_programs::paxos::{Members, Paxos};
 use lightcone_words::{say, translated};
 
+use self::choices::{Vote, Votes};
+use self::conflict::Conflict;
 use super::observations::Values;
 use super::{PropertyState, absence, events, name_at, running, waiting};
 use crate::protocols::Landmark;
 use crate::scenes::{Evidence, paxos_members};
 
-/// The moment at which a majority has accepted a value.
-struct Choice {
-    event: EventId,
-    ballot: u64,
-    value: City,
-}
-
-/// Returns the run's proposers and acceptors. A released link runs a sandbox program, which has the default ones.
+/// Returns the run's proposers and acceptors. A released link runs a sandbox program, which has three acceptors.
 fn members(run: &Evidence<'_>) -> Arc<Members> {
     let program = (run.engine.setup().spawn)(NodeId(0));
-    let hosted = program.as_any().downcast_ref::<Hosted<Paxos>>();
-    hosted.map_or_else(paxos_members, |it| Arc::clone(it.node().members()))
+    match program.as_any().downcast_ref::<Hosted<Paxos>>() {
+        Some(hosted) => Arc::clone(hosted.node().members()),
+        None => Arc::new(paxos_members(3)),
+    }
 }
 
 fn proposers(run: &Evidence<'_>) -> Vec<NodeId> {
     members(run).proposers.iter().map(|it| it.node).collect()
-}
-
-/// Returns the proposal that an acceptor receives at `event` and accepts, and the last event of doing so.
-fn acceptance(trace: &Trace, event: EventId) -> Option<(Proposal, EventId)> {
-    // The acceptor may crash before it replies, and writes nothing if it had accepted the proposal before.
-    let effects = trace.events_from(event.index() + 1).take_while(|it| {
-        trace.node(*it) == trace.node(event)
-            && (trace.kind(*it) == EventKind::Write
-                || trace.kind(*it) == EventKind::Send && trace.label_word(*it) == "Accepted")
-    });
-    let last = effects.last()?;
-    // What arrived counts, even if an attacker has altered it.
-    let bytes: Vec<u8> = trace.codec(trace.message(event)?).decode(trace.received_payload(event)?)?;
-    let Message::Accept(ballot, value) = Codec::Compact.decode(&bytes)? else { return None };
-    Some(((ballot, value), last))
-}
-
-/// Returns the choices so far, in order. A value can be chosen in several ballots.
-fn choices(run: &Evidence<'_>) -> Vec<Choice> {
-    let (trace, members) = (run.trace(), members(run));
-    let (mut votes, mut choices) = (Vec::new(), Vec::new());
-    for receive in events(run, EventKind::Receive, "Accept") {
-        let Some((proposal, event)) = acceptance(trace, receive) else { continue };
-        let vote = (proposal, trace.node(event));
-        if votes.contains(&vote) || !members.acceptors.contains(&vote.1) {
-            continue;
-        }
-        votes.push(vote);
-        if votes.iter().filter(|it| it.0 == proposal).count() == members.majority() {
-            choices.push(Choice { event, ballot: proposal.0, value: proposal.1 });
-        }
-    }
-    choices
 }
 
 /// Returns the events at which a proposer learns a value, each with that value.
@@ -74,17 +45,14 @@ fn learnings(trace: &Trace) -> impl Iterator<Item = (EventId, &str)> {
 /// Checks that at most one value is chosen, and that no proposer learns a value before it is chosen.
 pub(super) fn agreement(run: &Evidence<'_>) -> PropertyState {
     let trace = run.trace();
-    let choices = choices(run);
-    if let Some(first) = choices.first()
-        && let Some(second) = choices.iter().find(|it| it.value != first.value)
-    {
-        let (value, ballot) = (first.value, first.ballot);
-        let (other_value, other_ballot) = (second.value, second.ballot);
-        let detail = say!("property.paxos.two-chosen", value, ballot, other_value, other_ballot);
-        return PropertyState::Violated(Some(second.event), detail, vec![trace.node(second.event)]);
+    let votes = Votes::of(run);
+    if let Some(conflict) = Conflict::among(&votes) {
+        let Vote { node, event, .. } = conflict.second;
+        return PropertyState::Violated(event, conflict.detail(run), vec![node]);
     }
-    let is_chosen =
-        |event, value: &str| choices.iter().any(|it| it.event < event && it.value.to_string() == value);
+    let is_chosen = |event, value: &str| {
+        votes.choices.iter().any(|it| it.event < Some(event) && it.value.to_string() == value)
+    };
     let Some((event, value)) = learnings(trace).find(|it| !is_chosen(it.0, it.1)) else {
         return PropertyState::Holds;
     };
@@ -92,15 +60,25 @@ pub(super) fn agreement(run: &Evidence<'_>) -> PropertyState {
     PropertyState::Violated(Some(event), detail, vec![trace.node(event)])
 }
 
-/// Checks that every running proposer knows a value that it has learned.
+/// Checks that every running proposer that proposes knows a value that it has learned.
 pub(super) fn termination(run: &Evidence<'_>) -> PropertyState {
-    let is_undecided = |node: &NodeId| run.memory(*node).is_some_and(|it| it["disk"]["learned"].is_null());
-    let proposers = proposers(run);
-    let undecided = Vec::from_iter(running(run).filter(|node| proposers.contains(node)).filter(is_undecided));
-    if learnings(run.trace()).next().is_none() && undecided.is_empty() {
-        return PropertyState::Unknown(translated!("property.paxos.no-proposer").to_owned());
+    let (proposers, waits_for_command) = (proposers(run), members(run).waits_for_command);
+    let (mut undecided, mut is_any_idle) = (Vec::new(), false);
+    for node in running(run).filter(|node| proposers.contains(node)) {
+        let Some(memory) = run.memory(node) else { continue };
+        if waits_for_command && memory["disk"]["ballot"].as_u64() == Some(0) {
+            is_any_idle = true;
+        } else if memory["disk"]["learned"].is_null() {
+            undecided.push(node);
+        }
     }
-    waiting(run, undecided)
+    if learnings(run.trace()).next().is_some() || !undecided.is_empty() {
+        waiting(run, undecided)
+    } else if is_any_idle {
+        PropertyState::Unknown(translated!("property.paxos.not-proposed").to_owned())
+    } else {
+        PropertyState::Unknown(translated!("property.paxos.no-proposer").to_owned())
+    }
 }
 
 /// Returns the event at which the last proposer to learn a value first does so.
@@ -112,7 +90,7 @@ pub(super) fn last_decision(run: &Evidence<'_>) -> Option<EventId> {
 
 /// Names the first `value` that was chosen, and its `ballot`.
 pub(super) fn chosen_value(run: &Evidence<'_>) -> Option<Values> {
-    let choice = choices(run).into_iter().next()?;
+    let choice = *Votes::of(run).choices.first()?;
     Some(vec![("value", choice.value.to_string()), ("ballot", choice.ballot.to_string())])
 }
 
@@ -134,6 +112,14 @@ fn proposer_without_majority(run: &Evidence<'_>) -> Option<Values> {
     proposers.into_iter().find_map(|node| absence::no_majority(run, node, &members(run).acceptors))
 }
 
+/// Returns whether each proposer has been refused more often than one round of replies explains.
+fn are_both_rejected(run: &Evidence<'_>) -> bool {
+    let refusals =
+        |node| events(run, EventKind::Receive, "Nack").filter(|it| run.trace().node(*it) == node).count();
+    let round = members(run).acceptors.len();
+    proposers(run).into_iter().all(|node| refusals(node) > round)
+}
+
 /// Describes the proposers that are `absent`, and have learned no value.
 fn stopped_proposers(run: &Evidence<'_>) -> Option<Values> {
     let trace = run.trace();
@@ -142,13 +128,15 @@ fn stopped_proposers(run: &Evidence<'_>) -> Option<Values> {
     Some(vec![("absent", absence::stopped(run, &proposers)?)])
 }
 
-/// Returns, for each value, the first acceptance that completes a majority for it.
+/// Returns, for each value that was not chosen at the start, the first acceptance that completes a majority for it.
 pub(super) fn landmarks(run: &Evidence<'_>) -> Vec<Landmark> {
-    let mut landmarks: Vec<Landmark> = Vec::new();
-    for Choice { event, ballot, value } in choices(run) {
-        let label = say!("landmark.paxos.label", value);
-        if landmarks.iter().all(|it| it.label != label) {
-            let caption = say!("landmark.paxos", value, ballot);
+    let (choices, mut landmarks) = (Votes::of(run).choices, Vec::new());
+    for (index, &Vote { event, ballot, value, .. }) in choices.iter().enumerate() {
+        if let Some(event) = event
+            && choices[..index].iter().all(|it| it.value != value)
+        {
+            let (label, caption) =
+                (say!("landmark.paxos.label", value), say!("landmark.paxos", value, ballot));
             landmarks.push(Landmark { event, label, caption });
         }
     }
@@ -163,5 +151,11 @@ pub(super) const TABLE: super::Table = super::Table {
         ("stopped-proposers", super::Naming(stopped_proposers)),
         ("chosen-value", super::Naming(chosen_value)),
         ("adopted-value", super::Naming(adopted_value)),
+        ("both-rejected", super::Plain(are_both_rejected)),
+        ("conflict-cause", super::Naming(conflict::cause)),
+        ("accepted-above-promise", super::Naming(given_disks::accepted_above_promise)),
+        ("two-values-in-ballot", super::Naming(given_disks::two_values_in_ballot)),
+        ("accepted-without-promises", super::Naming(given_disks::accepted_without_promises)),
+        ("chosen-value-replaced", super::Naming(given_disks::chosen_value_replaced)),
     ],
 };
