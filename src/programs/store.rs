@@ -23,8 +23,9 @@ mod leading;
 mod quorum;
 
 pub(crate) use card::assigned;
-pub use client::QuorumClient;
+pub use client::{COUNTERS, QuorumClient};
 pub use labels::on;
+pub use quorum::GivenWrite;
 
 use lightcone_engine::base::{Duration, MonotonicReading, NodeId};
 use lightcone_engine::rule;
@@ -91,7 +92,7 @@ impl Op {
 }
 
 /// A record's version and value.
-type Held = (Version, u32);
+pub type Held = (Version, u32);
 
 /// Returns a version of a leaderless store as the Lab's rules show it: its number, and the writer that breaks ties.
 const fn shown_version(version: Version) -> (u32, NodeId) {
@@ -317,6 +318,9 @@ pub struct Member {
     /// Whether a write queries a quorum for the newest version.
     #[serde(skip)]
     queries: bool,
+    /// The write that this replica adds to the run's history when it first starts.
+    #[serde(skip)]
+    given_write: Option<GivenWrite>,
     /// The number of votes with which this replica won its term. Used only for display.
     #[serde(skip)]
     votes: usize,
@@ -346,6 +350,7 @@ impl Member {
             tasks: Vec::new(),
             names_records: false,
             queries: true,
+            given_write: None,
             votes: 0,
             log: Vec::new(),
             log_term: 0,
@@ -407,9 +412,18 @@ impl Member {
     /// Also advances this replica's term to the version's term.
     fn keep(&mut self, key: char, held: Held, cx: &mut Context<'_>) -> Result<(), Refused> {
         let before = self.held(key);
+        let is_older = self.term() == 0 && before.is_some_and(|own| held.0 < own.0);
+        if is_older && !cx.keeps("newer") {
+            self.keeper.remove(key);
+        }
         self.keeper.keep(key, held.0, held.1)?;
         if self.held(key) != before {
-            cx.persist_nth(self.on(KEEPS, key), held.1, &held);
+            if cx.keeps("save-value") {
+                cx.persist_nth(self.on(KEEPS, key), held.1, &held);
+            } else {
+                // Pictures follow the events with this label.
+                cx.local_nth(self.on(KEEPS, key), held.1);
+            }
             self.append(key, held, cx.me());
         }
         Ok(())
@@ -479,6 +493,11 @@ impl Actor for Member {
         if self.rules.leads == Leads::Nobody {
             self.starts = cx.disk("start").unwrap_or(0) + 1;
             cx.persist_nth("start", self.starts, &self.starts);
+            self.record_given_copy(cx);
+            if self.starts > 1 && cx.is_struck("save-value") {
+                let saved = cx.disk::<Held>(KEEPS).map_or(0, |it| it.1);
+                cx.local_nth(KEEPS, saved);
+            }
         }
         self.note_time(cx);
         self.reset_election_timer(cx);

@@ -187,7 +187,10 @@ impl Thruster {
     }
 
     fn write(&self, key: u32, cx: &mut Context<'_>) {
-        if let Some(place) = self.disk_key() {
+        let Some(place) = self.disk_key() else { return };
+        if self.has_keys() && !cx.keeps("save-keys") {
+            cx.persist_nth(place, key, &Log { keys: Keys::default(), ..self.log });
+        } else {
             cx.persist_nth(place, key, &self.log);
         }
     }
@@ -250,9 +253,9 @@ impl Actor for Thruster {
     type Message = Command;
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        rule!(cx, "start", protected = self.disk_key().is_some());
+        let found: Option<Log> = self.disk_key().and_then(|place| cx.disk(place));
+        rule!(cx, "start", protected = self.disk_key().is_some(), saved = found.is_some());
         rule!(cx, if self.disk_key().is_some() { "recover" } else { "forget" });
-        let found = self.disk_key().and_then(|place| cx.disk(place));
         self.log = found.unwrap_or_default();
     }
 

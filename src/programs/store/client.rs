@@ -23,7 +23,7 @@ const KEY: char = RECORDS[0];
 const NANOS_PER_MILLI: i64 = 1_000_000;
 
 /// The disk key of the last round number and version number, which must not be reused after a crash.
-const COUNTERS: &str = "round";
+pub const COUNTERS: &str = "round";
 
 #[derive(Clone, Debug, Serialize)]
 struct Operation {
@@ -32,6 +32,44 @@ struct Operation {
     round: Round<Option<Held>>,
     /// The version and value being stored, or `None` during the query.
     storing: Option<Held>,
+    /// The repeated replies that were counted. Empty unless the safeguard `count-once` is struck out.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    repeats: Vec<Option<Held>>,
+}
+
+impl Operation {
+    fn reply_count(&self) -> usize {
+        self.round.answers().len() + self.repeats.len()
+    }
+
+    /// Counts `reply` towards the quorum, or returns `false` if it must be ignored.
+    fn hear(&mut self, reply: Reply, cx: &mut Context<'_>) -> bool {
+        let is_other_round = reply.round != self.round.number;
+        let is_repeat = self.round.answers().contains_key(&reply.from);
+        // Both tests come first, so that a reply which one of them rejects overrules nothing.
+        if is_other_round && (!cx.is_struck("same-round") || reply.is_ack != self.storing.is_some())
+            || is_repeat && !cx.is_struck("count-once")
+        {
+            return false;
+        }
+        cx.guard("same-round", is_other_round);
+        cx.guard("count-once", is_repeat);
+        if is_repeat {
+            self.repeats.push(reply.held);
+        } else {
+            self.round.hear(self.round.number, reply.from, reply.held);
+        }
+        true
+    }
+}
+
+/// A replica's reply to a query, or its acknowledgement of a write.
+#[derive(Clone, Copy)]
+struct Reply {
+    from: NodeId,
+    round: u32,
+    held: Option<Held>,
+    is_ack: bool,
 }
 
 /// A client of a leaderless store. It performs one operation at a time, and retransmits until it has a quorum.
@@ -123,16 +161,10 @@ impl QuorumClient {
         );
     }
 
-    /// Records a reply to the round `number`, before it is counted.
+    /// Records a reply, before it is counted.
     #[cold]
-    fn record_reply(
-        &self,
-        from: NodeId,
-        number: u32,
-        held: Option<Held>,
-        is_ack: bool,
-        cx: &mut Context<'_>,
-    ) {
+    fn record_reply(&self, reply: Reply, cx: &mut Context<'_>) {
+        let Reply { round: number, held, is_ack, .. } = reply;
         let open = self.open.as_ref();
         let is_storing =
             open.filter(|it| it.round.number == number).map_or(is_ack, |it| it.storing.is_some());
@@ -148,13 +180,12 @@ impl QuorumClient {
             x = held.map_or(0, |it| it.1),
             openRound = open.map(|it| it.round.number),
             replied = &replied[..],
-            replies = replied.len() + 1,
+            replies = open.map_or(0, Operation::reply_count) + 1,
+            querying = open.is_some_and(|it| it.storing.is_none()),
+            storing = open.and_then(|it| it.storing).map(|it| it.1),
             R = self.read_quorum,
             W = self.write_quorum
         );
-        if open.is_none_or(|it| it.round.number != number || replied.contains(&from)) {
-            rule!(cx, "stale");
-        }
     }
 
     /// Starts to store `value` with a version above both `floor` and the client's earlier versions.
@@ -168,7 +199,8 @@ impl QuorumClient {
         self.rounds += 1;
         cx.persist(COUNTERS, &(self.rounds, self.version));
         let quorum = if storing.is_some() { self.write_quorum } else { self.read_quorum };
-        self.open = Some(Operation { op, call, round: Round::new(self.rounds, quorum), storing });
+        let round = Round::new(self.rounds, quorum);
+        self.open = Some(Operation { op, call, round, storing, repeats: Vec::new() });
         self.send(false, cx);
     }
 
@@ -187,11 +219,12 @@ impl QuorumClient {
         cx.set_timer(AGAIN, TIMEOUT);
     }
 
-    fn on_quorum(&mut self, operation: &Operation, cx: &mut Context<'_>) {
+    /// Continues `operation`, whose quorum was completed by a reply with the copy `last`.
+    fn on_quorum(&mut self, operation: &Operation, last: Option<Held>, cx: &mut Context<'_>) {
         let &Operation { op, call, storing, .. } = operation;
-        let answers = operation.round.answers();
-        let newest = answers.values().copied().flatten().max();
-        let holders = answers.values().filter(|held| **held == newest).count();
+        let copies = || operation.round.answers().values().chain(&operation.repeats).copied();
+        let newest = copies().flatten().max();
+        let holders = copies().filter(|held| *held == newest).count();
         rule!(
             cx,
             if storing.is_some() { "ack" } else { "reply" },
@@ -212,7 +245,9 @@ impl QuorumClient {
             }
             _ => {
                 rule!(cx, if op == Op::Read { "return" } else { "done" });
-                let value = storing.or(newest).map_or(0, |it| it.1);
+                let found =
+                    if cx.guard("newest", storing.is_none() && newest != last) { newest } else { last };
+                let value = storing.or(found).map_or(0, |it| it.1);
                 cx.decide_nth(if op == Op::Read { HAS_READ } else { WROTE }, value);
                 cx.answer(call, (op == Op::Read).then_some(value));
                 match op {
@@ -243,14 +278,15 @@ impl Actor for QuorumClient {
                 return;
             }
         };
+        let reply = Reply { from, round, held, is_ack: matches!(message, Message::Yes { .. }) };
         if cx.is_explaining() {
-            self.record_reply(from, round, held, matches!(message, Message::Yes { .. }), cx);
+            self.record_reply(reply, cx);
         }
-        let replies = |open: &Option<Operation>| open.as_ref().map(|it| it.round.answers().len());
-        let before = replies(&self.open);
-        if let Some(operation) = self.open.take_if(|open| open.round.hear(round, from, held)) {
-            self.on_quorum(&operation, cx);
-        } else if replies(&self.open) != before {
+        if !self.open.as_mut().is_some_and(|open| open.hear(reply, cx)) {
+            rule!(cx, "stale");
+        } else if let Some(operation) = self.open.take_if(|open| open.reply_count() == open.round.quorum()) {
+            self.on_quorum(&operation, held, cx);
+        } else {
             rule!(cx, "wait");
         }
     }
@@ -260,7 +296,9 @@ impl Actor for QuorumClient {
         let quorum = if is_storing { self.write_quorum } else { self.read_quorum };
         rule!(cx, "retry", openRound = self.open.as_ref().map(|it| it.round.number), quorum);
         rule!(cx, if self.open.is_some() { "resend" } else { "idle" });
-        self.send(true, cx);
+        if cx.guard("resend", self.open.is_some()) {
+            self.send(true, cx);
+        }
     }
 
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
@@ -278,7 +316,7 @@ impl Actor for QuorumClient {
         card.maybe(WROTE, self.last_written.map(|value| assigned(KEY, value)));
         card.maybe(READ, self.last_read.map(|value| assigned(KEY, value)));
         let round = self.open.as_ref().map(|open| &open.round);
-        let replies = round.map(|round| round.answers().len()).or(self.last_quorum).unwrap_or(0);
+        let replies = self.open.as_ref().map(Operation::reply_count).or(self.last_quorum).unwrap_or(0);
         let quorum = round.map(Round::quorum).or(self.last_quorum).unwrap_or(self.read_quorum);
         card.tally("quorum", replies, self.replicas.len(), quorum);
     }

@@ -11,16 +11,25 @@
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::rule;
-use lightcone_engine::sim::{Context, TimerId};
+use lightcone_engine::sim::{Context, NoteKind, TimerId};
 use serde::Serialize;
 
-use super::{ClientRequest, Held, Member, Message, Op, RECORDS, Reads, shown_version};
+use super::{ClientRequest, Held, KEEPS, Member, Message, Op, RECORDS, Reads, shown_version};
 use crate::fenced_store::Version;
 use crate::round::Round;
 
 /// The timer for resending requests to replicas that have not replied.
 pub(super) const AGAIN: TimerId = TimerId::new("retry", 0);
 pub(super) const TIMEOUT: Duration = Duration::millis(500);
+
+/// The state, at the start of a run, of the write that a replica's edited disk implies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum GivenWrite {
+    /// A write quorum has the copy.
+    Complete,
+    /// Too few replicas have the copy, so a read may return it or not.
+    InProgress,
+}
 
 /// A quorum read or write in progress.
 #[derive(Clone, Debug, Serialize)]
@@ -52,6 +61,24 @@ impl Member {
     #[must_use]
     pub fn querying(self, queries: bool) -> Self {
         Self { queries, ..self }
+    }
+
+    /// Makes this replica record the copy on its edited disk as a write, so that the run's history is complete.
+    #[must_use]
+    pub fn with_given_write(self, given_write: Option<GivenWrite>) -> Self {
+        Self { given_write, ..self }
+    }
+
+    /// Puts the copy on an edited disk into the trace. No other disk has a copy at the first start.
+    pub(super) fn record_given_copy(&self, cx: &mut Context<'_>) {
+        let (1, Some(held)) = (self.starts, self.held(RECORDS[0])) else { return };
+        cx.persist_nth(KEEPS, held.1, &held);
+        if let Some(given) = self.given_write {
+            let call = cx.call(NoteKind::Write, "x", held.1);
+            if given == GivenWrite::Complete {
+                cx.answer(call, None);
+            }
+        }
     }
 
     /// Returns the read quorum, and the number of replicas that must store a value before a read returns it.

@@ -24,8 +24,8 @@ use std::sync::Arc;
 
 use lightcone_engine::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{
-    Act, Dial, EventKind, Limits, Member, NodeSpec, Outcome, Place, Program, Role, Script, Topology, Trace,
-    Unit,
+    Act, Dial, EventKind, Limits, Member, NodeSpec, Outcome, Place, Program, RESTART_WITHOUT_DISK, Role,
+    Script, Topology, Trace, Unit,
 };
 use lightcone_programs::commander::{BURN, Commander, DONE, Retry};
 use lightcone_programs::thruster::{BURNED, Command, Form, OnRepeat, Remedy, SET, STEP, Thruster};
@@ -278,6 +278,7 @@ static CLAIMS: [Claim; 6] = [
         says: say!("claim.thruster.keys-burn-once"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(REMEDY) {
+            Remedy::KeysInOneStep if has_lost_disk(run.trace()) => Verdict::Undecided,
             Remedy::KeysInOneStep => {
                 let window = run.dial(WINDOW) as usize;
                 Verdict::unless(second_firing(run.trace(), |_| true, |between| between < window))
@@ -290,6 +291,7 @@ static CLAIMS: [Claim; 6] = [
         says: say!("claim.thruster.condition-burns-once"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(REMEDY) {
+            Remedy::Condition if has_lost_disk(run.trace()) => Verdict::Undecided,
             Remedy::Condition => {
                 Verdict::unless(second_firing(run.trace(), |burn| burn.has_condition, |_| true))
             }
@@ -297,6 +299,11 @@ static CLAIMS: [Claim; 6] = [
         },
     },
 ];
+
+/// Returns whether the satellite has restarted without its disk, which no remedy is meant to survive.
+fn has_lost_disk(trace: &Trace) -> bool {
+    trace.events().any(|it| trace.node(it) == S && trace.label_word(it) == RESTART_WITHOUT_DISK)
+}
 
 /// Returns the number of burns that the station commands.
 fn commands(run: &Evidence<'_>) -> u32 {

@@ -21,18 +21,21 @@
 //! (2012): PACELC, its four classes and their examples at the time. There, "PC" means that a store is no less
 //! consistent during a partition than otherwise. W. Vogels, *Eventually Consistent* (2009).
 
+mod direct;
+
 use std::sync::Arc;
 
 use lightcone_analysis::history::Level;
 use lightcone_engine::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{
-    Act, Limits, NodeSpec, Note, NoteKind, Place, Program, Role, Routing, Script, Topology, Trace,
+    self, Act, Icon, Limits, NodeSpec, Note, NoteKind, Place, Program, Role, Script, Topology, Trace,
 };
 use lightcone_programs::customer::{Customer, READ, WRITE};
-use lightcone_programs::store::{LEAD, Leads, Member, Pace, QuorumClient, Reads, Rules, UNDONE};
+use lightcone_programs::store::{LEAD, Leads, Member, Pace, Reads, Rules, UNDONE};
 use lightcone_words::{say, translated};
 
-use super::promises::{LEADS, MIXED, QUERY, READS, WRITE_BACK_COUNT, WRITES, check_level};
+use self::direct::{READS, REPLICAS, WRITES};
+use super::promises::{LEADS, MIXED, QUERY, WRITE_BACK_COUNT, check_level};
 use crate::scenes::dials::choices;
 use crate::scenes::extras::board::{Ask, Board, Counted, Line};
 use crate::scenes::extras::{Entry, breach};
@@ -60,6 +63,7 @@ pub(crate) static SCENE: Scene = Scene {
         LAST.dial,
         WORK.dial,
         QUERY.dial,
+        REPLICAS.dial,
     ],
     stage,
     claims: &CLAIMS,
@@ -68,7 +72,17 @@ pub(crate) static SCENE: Scene = Scene {
 };
 
 pub(in crate::scenes) static ENTRY: Entry = Entry {
-    cast: super::promises::CAST,
+    cast: &[
+        sim::Member::new("A", "Alice"),
+        sim::Member::new("M1", "Replica 1"),
+        sim::Member::new("M2", "Replica 2"),
+        sim::Member::new("M3", "Replica 3"),
+        sim::Member::new("M4", "Replica 4"),
+        sim::Member::new("M5", "Replica 5"),
+        sim::Member::new("B", "Bob").icon(Icon::Man),
+    ],
+    overridden: |dials| dials.quorums().is_none().then_some(REPLICAS.dial.id),
+    most: direct::most,
     breaches: &[
         breach!("two-questions.all-answered"),
         breach!("two-questions.linearizable"),
@@ -158,46 +172,50 @@ const MEMBERS: [NodeId; 3] = [M1, M2, M3];
 const CUT: TrueTime = TrueTime(2_000_000_000);
 const JOINED: TrueTime = TrueTime(8_000_000_000);
 
-fn stage(dials: Dials<'_>) -> Stage {
-    let mut rules = dials.get(STORE);
-    if rules.holds == MIXED {
-        let reads = Reads::Newest { of: dials.get(READS), told: dials.get(WRITE_BACK_COUNT) };
-        rules = store(dials.get(LEADS), dials.get(WRITES), reads);
+/// Returns the rules of the chosen store, with quorums of at most `replicas`.
+fn rules(dials: Dials<'_>, replicas: usize) -> Rules {
+    let rules = dials.get(STORE);
+    if rules.holds != MIXED {
+        return rules;
     }
+    let reads = Reads::Newest { of: dials.get(READS).min(replicas), told: dials.get(WRITE_BACK_COUNT) };
+    store(dials.get(LEADS), dials.get(WRITES).min(replicas), reads)
+}
+
+fn pace(node: NodeId, is_short: bool) -> Pace {
+    let (min, step) = if is_short { (400, 100) } else { (1_000, 200) };
+    let patience = Duration::millis(min + step * u64::from(node.0));
+    Pace { beat: Duration::millis(500), shortest: patience, patience, spread: Duration::ZERO, orders: 0 }
+}
+
+fn stage(dials: Dials<'_>) -> Stage {
+    let (rules, quorums) = (rules(dials, MEMBERS.len()), dials.quorums());
     let (is_short, queries) = (dials.get(WORK), dials.get(QUERY));
     // In the short run a client gives up after a failover and before a replica's first retry.
-    let (min, step, timeout, end) =
-        if is_short { (400, 100, 480, 2_740) } else { (1_000, 200, 2_500, 10_000) };
-    // The read quorum of clients that contact all replicas themselves, or `None` if each uses its nearest.
-    let direct = match (rules.leads, rules.reads) {
-        (Leads::Nobody, Reads::Newest { of, .. }) if dials.has_recovery() => Some(of),
-        _ => None,
-    };
-    let writes_back = dials.has_write_back();
+    let (timeout, end) = if is_short { (480, 2_740) } else { (2_500, 10_000) };
     let spawn = move |node: NodeId| -> Box<dyn Program> {
-        let patience = Duration::millis(min + step * u64::from(node.0));
-        let beat = Duration::millis(500);
-        let pace = Pace { beat, shortest: patience, patience, spread: Duration::ZERO, orders: 0 };
         match node {
-            A | B if let Some(reads) = direct => {
-                Box::new(QuorumClient::new(MEMBERS.to_vec(), reads, rules.holds).with_write_back(writes_back))
-            }
             A => Box::new(Customer::new(vec![M1], Duration::millis(timeout))),
             B => Box::new(Customer::new(vec![M3], Duration::millis(timeout))),
-            _ => Box::new(Member::new(node, &MEMBERS, rules, pace).querying(queries)),
+            _ => Box::new(Member::new(node, &MEMBERS, rules, pace(node, is_short)).querying(queries)),
         }
     };
     let client = |name: &str| NodeSpec::new(name, Role::Client);
     let member = |name: &str| NodeSpec::new(name, Role::Server);
-    Stage {
+    let bob = quorums.map_or(B, |it| NodeId(it.replicas as u16 + 1));
+    let mut stage = Stage {
         nodes: vec![client("A"), member("M1"), member("M2"), member("M3"), client("B")],
-        topology: if direct.is_some() { direct_topology(dials.replica_delay()) } else { topology() },
+        topology: topology(),
         spawn: Arc::new(spawn),
-        script: script(dials, rules.leads != Leads::Nobody),
+        script: script(dials, rules.leads != Leads::Nobody, bob),
         horizon: TrueTime::ZERO + Duration::millis(end),
         stay_least: Duration::millis(200),
         limits: Limits::default(),
+    };
+    if let Some(quorums) = quorums {
+        direct::adapt(dials, quorums, &mut stage);
     }
+    stage
 }
 
 fn topology() -> Topology {
@@ -210,23 +228,7 @@ fn topology() -> Topology {
     topology
 }
 
-/// Links each client to all replicas. The two clients are nearest to different ones. `extra` slows the link
-/// from the writer to the replica that is nearest to the reader.
-fn direct_topology(extra: Duration) -> Topology {
-    let places = [(0.08, 0.5), (0.4, 0.12), (0.5, 0.5), (0.6, 0.88), (0.92, 0.5)];
-    let mut topology = Topology::unlinked(places.map(|(x, y)| Place::at(x, y)).to_vec());
-    for (replica, from_a, from_b) in [(M1, 30, 50), (M2, 40, 40), (M3, 50, 30)] {
-        topology.join(A, replica, Duration::millis(from_a));
-        topology.join(B, replica, Duration::millis(from_b));
-    }
-    for link in topology.links.iter_mut().filter(|link| (link.from, link.to) == (A, M3)) {
-        link.delay = link.delay + extra;
-    }
-    topology.routing = Routing::DirectOnly;
-    topology
-}
-
-fn script(dials: Dials<'_>, has_leader: bool) -> Script {
+fn script(dials: Dials<'_>, has_leader: bool, bob: NodeId) -> Script {
     let (at, is_short) = (Duration::millis, dials.get(WORK));
     let mut script = Script::default();
     if has_leader {
@@ -240,23 +242,23 @@ fn script(dials: Dials<'_>, has_leader: bool) -> Script {
         let is_early = dials.has_recovery() && !dials.get(LINE);
         let (write, read) = if is_early { (50, 300) } else { (2_100, 2_250) };
         script.order(at(write), A, WRITE, 1);
-        script.order(at(read), B, READ, 0);
+        script.order(at(read), bob, READ, 0);
         return script;
     }
     for (after, client, what, value) in [
         (1_000, A, WRITE, 1),
-        (1_005, B, READ, 0),
+        (1_005, bob, READ, 0),
         (1_300, A, READ, 0),
-        (1_500, B, WRITE, 2),
+        (1_500, bob, WRITE, 2),
         (1_505, A, READ, 0),
-        (1_700, B, READ, 0),
+        (1_700, bob, READ, 0),
         // The partition, if enabled, has started by this point.
         (2_300, A, WRITE, 3),
-        (2_400, B, READ, 0),
-        (5_000, B, WRITE, 4),
+        (2_400, bob, READ, 0),
+        (5_000, bob, WRITE, 4),
         (5_200, A, READ, 0),
         (9_000, A, READ, 0),
-        (9_100, B, READ, 0),
+        (9_100, bob, READ, 0),
     ] {
         script.order(at(after), client, what, value);
     }

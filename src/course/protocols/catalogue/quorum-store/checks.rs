@@ -1,9 +1,12 @@
 //! The availability of a store whose clients record their reads and writes.
 
-use lightcone_engine::base::{EventId, NodeId};
-use lightcone_engine::sim::{EventKind, NodeStatus, Note, NoteKind};
+#[path = "versions.rs"]
+mod versions;
+
+use lightcone_engine::base::{EventId, NodeId, TrueTime};
+use lightcone_engine::sim::{EventKind, NodeStatus, Note};
 use lightcone_programs::customer::{GAVE_UP, WRITE};
-use lightcone_programs::store::QuorumClient;
+use lightcone_programs::store::{Member, QuorumClient};
 use lightcone_words::{say, translated};
 
 use super::observations::Values;
@@ -11,6 +14,14 @@ use super::{PropertyState, absence, events, names, reachable, running, servers, 
 use crate::scenes::Evidence;
 
 const QUERY: &str = "ask";
+
+/// Iterates over the clients' operations, which do not include the writes that edited disks imply.
+fn requests<'r>(run: &'r Evidence<'_>) -> impl Iterator<Item = Note<'r>> {
+    let is_given = |note: &Note<'_>| {
+        note.from == TrueTime::ZERO && (run.engine.setup().spawn)(note.node).as_any().is::<Member>()
+    };
+    run.trace().notes().filter(move |note| note.kind.is_operation() && !is_given(note))
+}
 
 /// Describes a lone write that waits for the read quorum, which a small write quorum does not avoid.
 fn blocked_write(run: &Evidence<'_>, waiting: &[NodeId]) -> Option<String> {
@@ -23,7 +34,7 @@ fn blocked_write(run: &Evidence<'_>, waiting: &[NodeId]) -> Option<String> {
 /// Checks that every operation has been answered. One whose client has crashed leaves this undecided.
 pub(super) fn answered(run: &Evidence<'_>) -> PropertyState {
     let trace = run.trace();
-    let operations = || trace.notes().filter(|note| note.kind.is_operation());
+    let operations = || requests(run);
     if operations().next().is_none() {
         return PropertyState::Unknown(translated!("property.no-request").to_owned());
     }
@@ -91,49 +102,7 @@ fn quorums_in_reach(run: &Evidence<'_>) -> PropertyState {
 }
 
 pub(super) fn last_reply(run: &Evidence<'_>) -> Option<EventId> {
-    run.trace().notes().filter(|note| note.kind.is_operation()).filter_map(|note| note.ended).max()
-}
-
-/// Names the number of `replicas`, if a read quorum can be disjoint from a write quorum.
-pub(super) fn small_quorums(run: &Evidence<'_>) -> Option<Values> {
-    let (setup, replicas) = (run.engine.setup(), servers(run).len());
-    let are_small = NodeId::first(setup.nodes.len()).any(|node| {
-        let program = (setup.spawn)(node);
-        let client = program.as_any().downcast_ref::<QuorumClient>();
-        client.is_some_and(|client| client.quorums().iter().sum::<usize>() <= replicas)
-    });
-    are_small.then(|| vec![("replicas", replicas.to_string())])
-}
-
-/// Names a `reader` that got the `old` value after a `writer` had finished writing a `new` one.
-pub(super) fn missed_write(run: &Evidence<'_>) -> Option<Values> {
-    outdated_read(run, NoteKind::Write)
-}
-
-/// Names a `reader` that got the `old` value after it had read a `new` one.
-pub(super) fn backward_read(run: &Evidence<'_>) -> Option<Values> {
-    outdated_read(run, NoteKind::Read)
-}
-
-/// Finds a read that began after an operation of the given kind had ended, and returned an older value.
-fn outdated_read(run: &Evidence<'_>, kind: NoteKind) -> Option<Values> {
-    let trace = run.trace();
-    let of_kind = |kind| trace.notes().filter(move |note| note.kind == kind);
-    // One client writes, so its writes are ordered. The initial value is 0.
-    let values = Vec::from_iter([Some(0)].into_iter().chain(of_kind(NoteKind::Write).map(|it| it.number)));
-    let version = |note: &Note<'_>| values.iter().position(|value| *value == note.number);
-    of_kind(NoteKind::Read).find_map(|read| {
-        let own = version(&read)?;
-        let is_earlier = |it: &Note<'_>| it.ended.is_some() && it.ended <= read.began;
-        let is_relevant = |it: &Note<'_>| kind == NoteKind::Write || it.node == read.node;
-        let newer = of_kind(kind).rfind(|it| is_relevant(it) && is_earlier(it) && version(it) > Some(own))?;
-        Some(vec![
-            ("reader", names(run, &[read.node])),
-            ("writer", names(run, &[newer.node])),
-            ("old", read.number?.to_string()),
-            ("new", newer.number?.to_string()),
-        ])
-    })
+    requests(run).filter_map(|note| note.ended).max()
 }
 
 /// Names the `kind` of quorum that a waiting client cannot reach, and its [`absence::shortfall`].
@@ -163,8 +132,9 @@ pub(super) const TABLE: super::Table = super::Table {
     observations: &[
         ("no-quorum", super::Naming(no_quorum)),
         ("absent-replicas", super::Naming(absent_replicas)),
-        ("missed-write", super::Naming(missed_write)),
-        ("backward-read", super::Naming(backward_read)),
-        ("small-quorums", super::Naming(small_quorums)),
+        ("contradiction", super::Naming(versions::contradiction)),
+        ("outranked-write", super::Naming(versions::outranked_write)),
+        ("conflicting-copies", super::Naming(versions::conflicting_copies)),
+        ("unversioned-copy", super::Naming(versions::unversioned_copy)),
     ],
 };
