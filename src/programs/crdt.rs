@@ -34,6 +34,10 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
 
 const RESEND_INTERVAL: Duration = Duration::millis(1500);
 
+/// The disk key of the nanoseconds after which a replica adds its first gift by itself. The plan is on the disk so that a
+/// replica which has lost its disk does not carry it out again.
+pub const FIRST_GIFT: &str = "first gift";
+
 /// A message of the replicated counter.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Message {
@@ -57,9 +61,9 @@ pub struct Replica {
     /// The names of all replicas, indexed by their IDs.
     #[serde(skip)]
     names: &'static [&'static str],
-    /// The time after which the replica adds its first gift.
+    /// Whether a crash erases the counts, because saving them is struck out.
     #[serde(skip)]
-    first_gift: Duration,
+    is_volatile: bool,
 
     disk: Disk,
 }
@@ -68,13 +72,17 @@ impl Node for Replica {
     type Message = Message;
 
     fn start(&mut self, cx: &mut Net<'_, '_>) {
+        self.is_volatile = cx.is_struck("save-counts");
         self.disk = cx.load();
         self.disk.counts.resize(self.names.len(), 0);
         let own_count = self.disk.counts[cx.me().index()];
-        rule!(cx, "start", ownCount = own_count);
-        if own_count == 0 {
+        let first_gift = cx.disk(FIRST_GIFT).map(Duration);
+        rule!(cx, "start", ownCount = own_count, planned = first_gift.is_some());
+        if own_count == 0
+            && let Some(after) = first_gift
+        {
             rule!(cx, "first");
-            cx.timer("add", self.first_gift);
+            cx.timer("add", after);
         }
         cx.timer("resend", RESEND_INTERVAL);
     }
@@ -85,7 +93,10 @@ impl Node for Replica {
         } else {
             rule!(cx, "resend", counts = &self.disk.counts[..]);
         }
-        self.send_state(cx);
+        if name == "add" || cx.keeps("resend") {
+            self.send_state(cx);
+        }
+        cx.timer("resend", RESEND_INTERVAL);
     }
 
     fn is_valid(&self, Message::State(theirs): &Message) -> bool {
@@ -96,13 +107,15 @@ impl Node for Replica {
         rule!(cx, "state", theirs = &theirs[..]);
         let old_total = self.disk.gifts;
         for (own, other) in self.disk.counts.iter_mut().zip(theirs) {
-            *own = other.max(*own);
+            if !cx.guard("max", other < *own) {
+                *own = other;
+            }
         }
         self.update_cart();
         let total = self.disk.gifts;
         rule!(cx, "state", total, oldTotal = old_total);
-        rule!(cx, if total == old_total { "same" } else { "grows" });
-        cx.save(&self.disk);
+        rule!(cx, if total > old_total { "grows" } else { "same" });
+        self.save(cx);
         if total != old_total {
             cx.note("total", total);
         }
@@ -112,14 +125,15 @@ impl Node for Replica {
         card.vector("counts", self.disk.counts.iter().copied(), None);
         card.value("gifts", item(self.disk.gifts));
         card.queue("cart", self.disk.cart.iter().cloned());
-        card.on_disk(["counts", "gifts", "cart"]);
+        let saved: &[_] = if self.is_volatile { &[] } else { &["counts", "gifts", "cart"] };
+        card.on_disk(saved.iter().copied());
     }
 }
 
 impl Replica {
-    /// Creates one of the replicas `names`, which adds a gift after the time `first_gift`.
-    pub fn new(names: &'static [&'static str], first_gift: Duration) -> Self {
-        Self { names, first_gift, disk: Disk { counts: vec![0; names.len()], ..Disk::default() } }
+    /// Creates one of the replicas `names`.
+    pub fn new(names: &'static [&'static str]) -> Self {
+        Self { names, is_volatile: false, disk: Disk { counts: vec![0; names.len()], ..Disk::default() } }
     }
 
     /// Adds a gift. This changes only the replica's own entry, so it needs nobody's agreement.
@@ -128,7 +142,7 @@ impl Replica {
         self.update_cart();
         rule!(cx, "add", counts = &self.disk.counts[..]);
         cx.local("adds a gift");
-        cx.save(&self.disk);
+        self.save(cx);
     }
 
     fn send_state(&self, cx: &mut Net<'_, '_>) {
@@ -138,7 +152,12 @@ impl Replica {
                 cx.send(replica, &state);
             }
         }
-        cx.timer("resend", RESEND_INTERVAL);
+    }
+
+    fn save(&self, cx: &mut Net<'_, '_>) {
+        if cx.keeps("save-counts") {
+            cx.save(&self.disk);
+        }
     }
 
     fn update_cart(&mut self) {

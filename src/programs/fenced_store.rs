@@ -134,6 +134,11 @@ impl<V> Keeper<V> {
         Ok(())
     }
 
+    /// Removes the record `name`, so that any version can take its place.
+    pub(crate) fn remove(&mut self, name: char) {
+        self.held.remove(&name);
+    }
+
     /// Forgets the highest term seen, so that outdated terms are accepted again. The records are kept. This
     /// simulates a crash of a store that does not persist that term.
     pub fn forget_promise(&mut self) {

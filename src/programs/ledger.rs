@@ -18,6 +18,8 @@
 //! (1985).
 
 mod channels;
+#[cfg(test)]
+mod tests;
 
 use std::collections::BTreeSet;
 
@@ -44,6 +46,9 @@ pub const PAYS: &str = "pays";
 /// The command to record the balance for a snapshot. Also the label of that event, followed by the balance.
 pub const WRITES_DOWN: &str = "writes down";
 
+/// The user's command to start the snapshot. Unlike [`WRITES_DOWN`], it has no effect at all when it comes too late.
+const START: &str = "snapshot";
+
 /// The label of a received payment that the snapshot counts as in flight. It is followed by the amount.
 pub const UNDER_WAY: &str = "was under way:";
 
@@ -59,6 +64,11 @@ const STATE: &str = "log";
 /// Encodes the recipient and amount of a payment as a command argument.
 pub fn payment(to: NodeId, amount: u32) -> u64 {
     u64::from(to.0) << 32 | u64::from(amount)
+}
+
+/// Decodes the result of [`payment`].
+pub const fn split_payment(argument: u64) -> (NodeId, u32) {
+    (NodeId((argument >> 32) as u16), argument as u32)
 }
 
 /// One node's account balance and its part of a distributed snapshot: the recorded balance and the payments
@@ -147,6 +157,9 @@ pub struct Station {
     sum: Option<u32>,
     #[serde(skip)]
     recovers: bool,
+    /// The user's command to pay each node, whose argument is the amount.
+    #[serde(skip)]
+    transfers: &'static [&'static str],
     /// The reliable channel to each node. Empty if messages are sent directly.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     channels: Vec<Channel>,
@@ -166,6 +179,7 @@ impl Station {
             reports,
             sum: None,
             recovers: false,
+            transfers: &[],
             channels: Vec::new(),
         }
     }
@@ -174,6 +188,22 @@ impl Station {
     #[must_use]
     pub fn with_recovery(self, recovers: bool) -> Self {
         Self { recovers, ..self }
+    }
+
+    /// Names the user's command to pay each node, in the order of their IDs.
+    #[must_use]
+    pub fn with_transfers(self, transfers: &'static [&'static str]) -> Self {
+        Self { transfers, ..self }
+    }
+
+    /// Pays `amount` if the balance covers it, and returns whether it did.
+    fn pay(&mut self, (to, amount): (NodeId, u32), cx: &mut Context<'_>) -> bool {
+        let Some(left) = self.ledger.has.checked_sub(amount) else { return false };
+        rule!(cx, "pay", amount, receiver = to, recorded = self.ledger.written);
+        rule!(cx, if self.ledger.written.is_none() { "before" } else { "after" });
+        self.ledger.has = left;
+        self.send(to, Talk::Pay(amount), cx);
+        true
     }
 
     fn save(&self, cx: &mut Context<'_>) {
@@ -237,7 +267,10 @@ impl Station {
         match talk {
             Talk::Pay(amount) => {
                 rule!(cx, "payment", amount, recorded, recording = &self.ledger.open);
-                if self.ledger.take(from, amount) {
+                if self.ledger.open.contains(&from) && !cx.keeps("in-transit") {
+                    rule!(cx, "in-transit");
+                    self.ledger.has = self.ledger.has.saturating_add(amount);
+                } else if self.ledger.take(from, amount) {
                     rule!(cx, "in-transit");
                     let received = cx.received();
                     cx.about(received).local_nth(UNDER_WAY, amount);
@@ -308,104 +341,29 @@ impl Actor for Station {
     }
 
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
-        match order.what.as_str() {
-            WRITES_DOWN if self.ledger.written.is_none() => {
+        let what = order.what.as_str();
+        let is_obeyed = match what {
+            WRITES_DOWN | START if self.ledger.written.is_none() => {
                 rule!(cx, "snapshot", stock = self.ledger.has, markers = self.sends_markers);
                 rule!(cx, if self.sends_markers { "initiate" } else { "fixed-time" });
                 self.write_down(cx);
+                true
             }
-            PAYS => {
-                let (to, amount) = (NodeId((order.number >> 32) as u16), order.number as u32);
-                if let Some(left) = self.ledger.has.checked_sub(amount) {
-                    rule!(cx, "pay", amount, receiver = to, recorded = self.ledger.written);
-                    rule!(cx, if self.ledger.written.is_none() { "before" } else { "after" });
-                    self.ledger.has = left;
-                    self.send(to, Talk::Pay(amount), cx);
+            PAYS => self.pay(split_payment(order.number), cx),
+            START => return,
+            _ if let Some(to) = self.transfers.iter().position(|it| *it == what) => {
+                let amount = u32::try_from(order.number).unwrap_or(u32::MAX);
+                if to == self.me.index() || !self.pay((NodeId(to as u16), amount), cx) {
+                    return;
                 }
+                true
             }
-            _ => {}
+            _ => false,
+        };
+        // Stored runs have a write after every other command, even one that is refused.
+        if !is_obeyed {
+            rule!(cx, "refused");
         }
         self.save(cx);
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::collections::VecDeque;
-
-    use super::*;
-
-    const A: usize = 0;
-    const B: usize = 1;
-
-    /// Two stations that each start with a balance of 100, and the links between them.
-    struct Pair {
-        ledgers: [Ledger; 2],
-        /// The messages in flight from each station: `Some` for a payment and `None` for a marker.
-        lines: [VecDeque<Option<u32>>; 2],
-    }
-
-    impl Pair {
-        fn write_down(&mut self, who: usize) {
-            self.ledgers[who].write_down([NodeId(1 - who as u16)]);
-            self.lines[who].push_back(None);
-        }
-
-        /// Delivers the next message from the station `from`, or the one after it if `overtakes` is true.
-        fn arrive(&mut self, from: usize, overtakes: bool) {
-            let to = 1 - from;
-            match self.lines[from].remove(usize::from(overtakes)).expect("something is under way") {
-                Some(amount) => {
-                    self.ledgers[to].take(NodeId(from as u16), amount);
-                }
-                None => {
-                    if self.ledgers[to].written.is_none() {
-                        self.write_down(to);
-                    }
-                    self.ledgers[to].close(NodeId(from as u16));
-                }
-            }
-        }
-
-        /// Runs a script, and returns the recorded balances of A and B and the amount in flight.
-        ///
-        /// In the script, `rec` starts the snapshot at A, and `A>B 30` sends a payment. `↓A>B` delivers the
-        /// next message on that link, and `↓↓A>B` the one after it.
-        fn run(steps: &str) -> [u32; 3] {
-            let mut pair = Self { ledgers: [const { Ledger::new(100) }; 2], lines: Default::default() };
-            for step in steps.split(", ") {
-                let from = if step.contains("A>B") { A } else { B };
-                if step == "rec" {
-                    pair.write_down(A);
-                } else if step.starts_with('↓') {
-                    pair.arrive(from, step.starts_with("↓↓"));
-                } else {
-                    let amount = step[4..].parse().expect("an amount");
-                    pair.ledgers[from].has -= amount;
-                    pair.lines[from].push_back(Some(amount));
-                }
-            }
-            assert!(pair.ledgers.iter().all(Ledger::is_complete), "{steps}");
-            let written = |who: usize| pair.ledgers[who].written.expect("it is complete");
-            [written(A), written(B), pair.ledgers[A].under_way + pair.ledgers[B].under_way]
-        }
-    }
-
-    #[test]
-    fn snapshot_total_is_correct_unless_markers_are_reordered() {
-        for (steps, expected) in [
-            ("rec, ↓A>B, ↓B>A", [100, 100, 0]),
-            ("A>B 30, rec, ↓A>B, ↓A>B, ↓B>A", [70, 130, 0]),
-            ("rec, A>B 30, ↓A>B, ↓A>B, ↓B>A", [100, 100, 0]),
-            ("rec, B>A 20, ↓A>B, ↓B>A, ↓B>A", [100, 80, 20]),
-            ("B>A 20, rec, ↓B>A, ↓A>B, ↓B>A", [100, 80, 20]),
-            ("rec, A>B 30, B>A 20, ↓A>B, ↓B>A, ↓B>A, ↓A>B", [100, 80, 20]),
-            ("A>B 30, ↓A>B, rec, ↓A>B, B>A 5, ↓B>A, ↓B>A", [70, 130, 0]),
-            ("rec, B>A 20, ↓A>B, ↓↓B>A, ↓B>A", [100, 80, 0]),
-            ("rec, A>B 30, ↓↓A>B, ↓A>B, ↓B>A", [100, 130, 0]),
-            ("A>B 30, rec, ↓↓A>B, ↓A>B, ↓B>A", [70, 100, 0]),
-        ] {
-            assert_eq!(Pair::run(steps), expected, "{steps}");
-        }
     }
 }

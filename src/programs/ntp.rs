@@ -152,7 +152,8 @@ impl Ntp {
         rule!(cx, "reply", t3);
         self.served += self.requests.len();
         for (t1, t2) in self.requests.drain(..) {
-            cx.send(self.client, &Message::Reply(t1, t2, t3));
+            let departure = if cx.keeps("server-time") { t3 } else { t2 };
+            cx.send(self.client, &Message::Reply(t1, t2, departure));
         }
     }
 
@@ -186,10 +187,10 @@ impl Ntp {
         self.samples.insert(0, sample);
         self.samples.truncate(SAMPLES);
         let fastest = self.samples.iter().copied().min_by_key(|it| it.0).unwrap_or(sample);
-        let (least, estimate) = fastest;
+        let (round_trip, estimate) = if cx.guard("fastest", fastest != sample) { fastest } else { sample };
         rule!(cx, "answer", delay, offset, estimate);
         rule!(cx, if fastest == sample { "best" } else { "worse" });
-        (self.delay, self.offset) = (Some(least), Some(estimate));
+        (self.delay, self.offset) = (Some(round_trip), Some(estimate));
     }
 }
 

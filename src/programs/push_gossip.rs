@@ -89,7 +89,7 @@ impl Node for Peer {
     fn message(&mut self, _from: NodeId, Message::News(version): Message, cx: &mut Net<'_, '_>) {
         let newest = self.disk.news.unwrap_or(0);
         rule!(cx, "news", version, newest);
-        if version > newest {
+        if version != newest && !cx.guard("newer", version < newest) {
             rule!(cx, "learn");
             self.disk.news = Some(version);
             cx.save(&self.disk);
@@ -121,8 +121,10 @@ impl Peer {
     }
 
     fn round(&mut self, cx: &mut Net<'_, '_>) {
-        rule!(cx, "round", news = self.disk.news);
-        if let Some(version) = self.disk.news {
+        rule!(cx, "round", news = self.disk.news, isSource = self.is_source);
+        if let Some(version) = self.disk.news
+            && (self.is_source || cx.keeps("forward"))
+        {
             let peer = self.pick_peer(cx);
             rule!(cx, "push", peer);
             cx.send(peer, &Message::News(version));

@@ -26,6 +26,7 @@ pub(crate) fn composed_run(protocol: &Protocol, seed: u64) -> RunSpec {
         settings = settings.overlaid(empty);
     }
     run.set(settings).unwrap();
+    run.clamp_dials();
     let mut engine = run.start();
     for _ in 0..4 + below(20) {
         let node = NodeId(below(engine.setup().nodes.len()) as u16);

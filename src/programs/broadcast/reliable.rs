@@ -17,6 +17,11 @@ const LOG: &str = "log";
 const RETRY: TimerId = TimerId::new("retry", 0);
 const RETRY_AFTER: Duration = Duration::secs(1);
 
+/// The label of the card's row that lists the deliveries.
+const ORDER: &str = "order";
+/// Maximum number of deliveries in that row.
+const MAX_LISTED: usize = 6;
+
 /// A broadcast's origin, and its sequence number there.
 pub type BroadcastId = (NodeId, u32);
 
@@ -64,7 +69,13 @@ struct Logged {
 pub struct Member {
     rule: Rule,
     part: Part,
+    /// Whether the run has no prepared target, so that only the order of delivery matters.
+    #[serde(skip)]
+    starts_idle: bool,
     log: Vec<Logged>,
+    /// The indices in `log` of the delivered broadcasts, in the order of their delivery.
+    #[serde(skip)]
+    order: Vec<usize>,
     /// The highest sequence number delivered from each node.
     vector: Vec<u32>,
     target: u32,
@@ -80,7 +91,9 @@ impl Member {
         Self {
             rule,
             part,
+            starts_idle: false,
             log: Vec::new(),
+            order: Vec::new(),
             vector: vec![0; nodes],
             target: 1,
             acknowledged,
@@ -88,9 +101,28 @@ impl Member {
         }
     }
 
-    /// Returns the broadcasts that this node has delivered, including its own.
+    /// Creates a member that has no target, and broadcasts only when it is told to.
+    pub fn idle(nodes: usize, rule: Rule) -> Self {
+        Self { starts_idle: true, target: 0, ..Self::new(nodes, rule, Part::Tells) }
+    }
+
+    /// Returns the broadcasts that this node has delivered, including its own, in the order of their delivery.
     pub fn delivered(&self) -> impl Iterator<Item = BroadcastId> {
-        self.log.iter().filter(|it| it.is_delivered).map(|it| it.broadcast.id())
+        self.order.iter().map(|index| self.log[*index].broadcast.id())
+    }
+
+    /// Lists the latest deliveries, as in `2, point, 3`. The colour is that of the last target.
+    fn order_item(&self) -> Option<Item> {
+        let hidden = self.order.len().saturating_sub(MAX_LISTED);
+        let mut text = String::from(if hidden > 0 { "…, " } else { "" });
+        for index in &self.order[hidden..] {
+            match self.log[*index].broadcast.news {
+                News::Target(target) => text += &target.to_string(),
+                News::Point => text += POINT,
+            }
+            text += ", ";
+        }
+        Some(Item::new(text.strip_suffix(", ")?).coloured(self.target))
     }
 
     fn held_back(&self) -> impl Iterator<Item = News> {
@@ -107,13 +139,16 @@ impl Member {
     }
 
     fn save(&self, cx: &mut Context<'_>) {
-        cx.persist(LOG, &(&self.log, &self.vector, self.target));
+        if cx.keeps("save-log") {
+            cx.persist(LOG, &(&self.log, &self.order, &self.vector, self.target));
+        }
     }
 
     fn announce(&mut self, news: News, cx: &mut Context<'_>) {
         let origin = cx.me();
         self.vector[origin.index()] += 1;
         let broadcast = Broadcast { origin, vector: self.vector.clone(), news };
+        self.order.push(self.log.len());
         self.log.push(Logged {
             broadcast: broadcast.clone(),
             received: Received::default(),
@@ -158,6 +193,7 @@ impl Member {
             self.log.iter().position(|it| !it.is_delivered && self.may_deliver(&it.broadcast))
         {
             self.log[index].is_delivered = true;
+            self.order.push(index);
             let Logged { broadcast, received, .. } = self.log[index].clone();
             let (origin, number) = broadcast.id();
             self.vector[origin.index()] = number.max(self.vector[origin.index()]);
@@ -237,7 +273,7 @@ impl Actor for Member {
     fn start(&mut self, cx: &mut Context<'_>) {
         rule!(cx, "start");
         if let Some(saved) = cx.disk(LOG) {
-            (self.log, self.vector, self.target) = saved;
+            (self.log, self.order, self.vector, self.target) = saved;
             self.deliver_ready(cx);
             self.update_timer(cx);
         }
@@ -259,7 +295,9 @@ impl Actor for Member {
         rule!(cx, "retry", missingAcks = missing);
         rule!(cx, if missing > 0 { "resend" } else { "idle" });
         for (node, broadcast) in self.unacknowledged(cx.me()) {
-            broadcast.send(node, cx.again(true));
+            if broadcast.origin == cx.me() || cx.keeps("relay") {
+                broadcast.send(node, cx.again(true));
+            }
         }
         self.is_retry_set = false;
         self.update_timer(cx);
@@ -275,9 +313,17 @@ impl Actor for Member {
     }
 
     fn card(&self, card: &mut Card) {
-        card.value(TARGET, self.target);
+        if self.starts_idle {
+            card.maybe(ORDER, self.order_item());
+        } else {
+            card.value(TARGET, self.target);
+        }
         card.vector("read", self.vector.iter().copied().map(u64::from), Some(card.me().index()));
         card.queue("held back", self.held_back().map(News::item));
+        // The prepared run has one target and its answer, whose order the target already shows.
+        if !self.starts_idle && self.order.len() > 2 {
+            card.maybe(ORDER, self.order_item());
+        }
     }
 
     fn chip(&self, sent: &Message) -> Option<Item> {

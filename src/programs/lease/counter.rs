@@ -78,7 +78,9 @@ impl Lock {
         if let Some((holder, _)) = self.holder {
             self.started = Some(cx.monotonic());
             cx.begin(LENT_TO, u32::from(holder.0));
-            cx.set_timer(LEASE_EXPIRY, LENT);
+            if cx.keeps("expire") {
+                cx.set_timer(LEASE_EXPIRY, LENT);
+            }
         }
     }
 
@@ -99,7 +101,8 @@ impl Lock {
         cx.cancel_timer(LEASE_EXPIRY);
         self.holder = (!self.waiting.is_empty()).then(|| self.waiting.remove(0));
         self.token += u32::from(self.holder.is_some());
-        cx.persist_nth(TOKEN, self.token, &(self.token, self.holder));
+        let saved = if cx.guard("save-holder", self.holder.is_some()) { self.holder } else { None };
+        cx.persist_nth(TOKEN, self.token, &(self.token, saved));
         self.start_lease(cx);
         self.send_grant(cx);
     }
@@ -143,10 +146,10 @@ impl Actor for Lock {
             Message::Release(token) => {
                 rule!(cx, "release", token);
                 self.record("release", cx);
-                if is_holder && token == self.token {
-                    self.hand_over("grant", cx);
-                } else {
+                if cx.guard("own-release", !is_holder || token != self.token) {
                     rule!(cx, "stale");
+                } else {
+                    self.hand_over("grant", cx);
                 }
             }
             _ => rule!(cx, "other"),
@@ -254,7 +257,9 @@ impl Actor for Storage {
         }
         if is_checked && token > self.fence {
             self.fence = token;
-            cx.persist_nth(SEES, token, &token);
+            if cx.keeps("save-fence") {
+                cx.persist_nth(SEES, token, &token);
+            }
         }
         let Message::Write(_, value) = message else {
             return cx.reply().send_nth(from, "is", self.value, &Message::Value(token, self.value));
@@ -318,6 +323,11 @@ pub struct Client {
 
 const MILLISECOND: u64 = Duration::millis(1).0;
 
+/// Reads the monotonic clock in milliseconds.
+fn now(cx: &Context<'_>) -> u64 {
+    cx.monotonic().0 / MILLISECOND
+}
+
 /// Returns the clock reading at which a lease expires that was requested at the reading `asked`, in milliseconds.
 const fn expiry(asked: u64) -> u64 {
     asked.saturating_add(LENT.0 / MILLISECOND)
@@ -365,7 +375,7 @@ impl Client {
             Phase::Resting => return cx.set_timer(NEXT, Duration::millis(800)),
             Phase::Working(_) => return cx.set_timer(WORKS, WORK),
             Phase::Acquiring => {
-                let request = Message::Acquire(token, cx.monotonic().0 / MILLISECOND);
+                let request = Message::Acquire(token, now(cx));
                 cx.again(is_again).send(self.lock, BORROW, &request);
             }
             Phase::Reading if self.tokens == Tokens::All => {
@@ -418,7 +428,8 @@ impl Actor for Client {
     fn message(&mut self, _: NodeId, message: Message, cx: &mut Context<'_>) {
         let (id, token) = match message {
             Message::Granted(token, asked) => {
-                rule!(cx, "grant", token, askedAt = asked, msLeft = millis_left(expiry(asked), cx));
+                let start = if cx.is_struck("from-request") { now(cx) } else { asked };
+                rule!(cx, "grant", token, askedAt = asked, msLeft = millis_left(expiry(start), cx));
                 ("grant", token)
             }
             Message::Value(token, value) => {
@@ -438,7 +449,7 @@ impl Actor for Client {
             (Message::Granted(_, asked), Phase::Acquiring) if token > self.token => {
                 rule!(cx, "accept");
                 self.token = token;
-                self.expires = expiry(asked);
+                self.expires = expiry(if cx.keeps("from-request") { asked } else { now(cx) });
                 cx.persist_nth(TOKEN, token, &token);
                 cx.set_timer(LEASE_EXPIRY, time_left(self.expires, cx));
                 self.continue_with(Phase::Reading, cx);

@@ -56,6 +56,12 @@ impl Server {
         rule!(cx, id, role = self.role(), epoch = self.epoch, firstPrimary = self.setup.first);
     }
 
+    fn save_epoch(&self, cx: &mut Context<'_>) {
+        if cx.keeps("save-epoch") {
+            cx.persist_nth(EPOCH, self.epoch, &self.epoch);
+        }
+    }
+
     /// Becomes the primary, and records that as the branch `id`.
     fn take_over(&mut self, id: &'static str, cx: &mut Context<'_>) {
         // The first server uses odd epochs and the other even ones, so they never share one. Epoch 1 is taken
@@ -64,7 +70,7 @@ impl Server {
         self.epoch = self.epoch.saturating_add(if is_own { 2 } else { 1 });
         self.is_primary = true;
         rule!(cx, id, newEpoch = self.epoch);
-        cx.persist_nth(EPOCH, self.epoch, &self.epoch);
+        self.save_epoch(cx);
         cx.decide(TAKES_OVER);
         cx.begin(IN_CHARGE, None);
         cx.set_timer(WRITE, Duration::millis(300));
@@ -105,7 +111,7 @@ impl Actor for Server {
         rule!(cx, if self.is_primary { "step-down" } else { "standby" });
         if epoch > self.epoch {
             self.epoch = epoch;
-            cx.persist_nth(EPOCH, epoch, &epoch);
+            self.save_epoch(cx);
             if std::mem::take(&mut self.is_primary) {
                 cx.local("steps down");
                 cx.end(IN_CHARGE, None);

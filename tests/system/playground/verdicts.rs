@@ -1,8 +1,14 @@
 //! Tests that every property of the Lab's protocols can fail, and that a stalled protocol gets no credit.
 
 mod causes;
+mod composed_commit;
+mod composed_paxos;
 mod headlines;
+mod own_workloads;
+mod quorum_store;
+mod raft;
 mod random_runs;
+mod request_retry;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -88,7 +94,8 @@ fn judged(id: &str, property: &str, cause: Cause, seed: Option<u64>) -> Property
     };
     let lines = set.map(|set| format!("\nset: {set}")).unwrap_or_default();
     let file = FILE.replace("\nuntil:", &format!("{lines}\nuntil:"));
-    let protocol = protocols::parse(&file, id, source.as_deref()).unwrap_or_else(|why| panic!("{id}: {why}"));
+    let protocol =
+        super::programs::parse(&file, id, source.as_deref()).unwrap_or_else(|why| panic!("{id}: {why}"));
     let mut run = protocol.run.spec.clone();
     run.seed.0 = seed.unwrap_or(run.seed.0);
     let mut setup = run.setup();

@@ -104,9 +104,10 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
     script.order(TARGET_SET_AT, G1, TARGET, 2);
     let part = |node| if node == G2 { Part::Commands } else { Part::Tells };
-    let recovers = dials.has_recovery();
+    let (recovers, is_empty) = (dials.has_recovery(), dials.is_empty_run());
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match recovers {
+            true if is_empty => Box::new(reliable::Member::idle(3, rule)),
             true => Box::new(reliable::Member::new(3, rule, part(node))),
             false => Box::new(Herald::new(node, 3, (rule, part(node)), true)),
         }

@@ -85,6 +85,9 @@ const SHARE: u32 = 100;
 pub(crate) const ALL: u32 = SHARE * NODES as u32;
 const NOON: u64 = 1_000;
 
+/// The commands with which the user makes a station pay G1, G2 or G3.
+const TRANSFERS: [&str; NODES] = ["pay-Kourou", "pay-Svalbard", "pay-Perth"];
+
 const G1: NodeId = NodeId(0);
 const G2: NodeId = NodeId(1);
 const G3: NodeId = NodeId(2);
@@ -94,7 +97,8 @@ fn stage(dials: Dials<'_>) -> Stage {
     let recovers = dials.has_recovery();
     let has_fifo_channels = dials.has_fifo_channels();
     let spawn = move |node: NodeId| -> Box<dyn Program> {
-        let station = Station::new(node, NODES, SHARE, by_markers).with_recovery(recovers);
+        let station =
+            Station::new(node, NODES, SHARE, by_markers).with_recovery(recovers).with_transfers(&TRANSFERS);
         if has_fifo_channels { Box::new(FifoStation::new(station)) } else { Box::new(station) }
     };
     let mut script = Script::default();

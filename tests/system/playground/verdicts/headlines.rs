@@ -60,7 +60,7 @@ impl Ended {
 
     fn with_program(id: &str, set: &str, program: Option<&str>) -> Result<Self, String> {
         let entry = FILE.split("\n[").find(|entry| entry.starts_with(&format!("{id}]"))).unwrap();
-        let protocol = protocols::parse(&format!("[{entry}\nset: {set}"), id, program)?;
+        let protocol = crate::playground::programs::parse(&format!("[{entry}\nset: {set}"), id, program)?;
         let run = &protocol.run.spec;
         let (mut engine, mut ahead, end) = (run.start(), run.start(), protocol.end(run));
         while ahead.step().is_ok_and(|turn| turn.at <= end) {

@@ -1,7 +1,7 @@
 //! The properties of a primary and its standby.
 
-use lightcone_engine::base::{Duration, NodeId};
-use lightcone_engine::sim::{EventKind, MessageState, NodeStatus, Note};
+use lightcone_engine::base::{Duration, EventId, NodeId};
+use lightcone_engine::sim::{Act, EventKind, MessageState, NodeStatus, Note};
 use lightcone_programs::pair::{IN_CHARGE, TAKES_OVER};
 use lightcone_programs::standby::CONFLICT;
 use lightcone_programs::standby::epochs::{REJECTED, STORED};
@@ -78,18 +78,72 @@ pub(super) fn takeover_on_resuming(run: &Evidence<'_>) -> Option<Values> {
     let timeout = input_of(trace, later.began?)?;
     let is_just_before =
         |resume| resume < timeout && trace.node(resume) == later.node && trace.at(resume) == later.from;
-    if !trace.events().any(|event| trace.kind(event) == EventKind::Resume && is_just_before(event)) {
+    let has_resumed =
+        trace.events().any(|event| trace.kind(event) == EventKind::Resume && is_just_before(event));
+    if !has_resumed || trace.kind(timeout) != EventKind::Timer || is_forced(run, later.began?) {
         return None;
     }
     Some(vec![("standby", name_at(run, timeout)), ("primary", trace.shown_name(earlier.node).to_owned())])
 }
 
-/// Names the `cause` of the silence that made the standby a second primary.
+/// Returns whether the user fired the timer that caused `takeover`.
+fn is_forced(run: &Evidence<'_>, takeover: EventId) -> bool {
+    let (trace, node) = (run.trace(), run.trace().node(takeover));
+    let Some(timeout) = input_of(trace, takeover) else { return false };
+    // An earlier action has fired an earlier timer, or was cancelled by a crash.
+    let mut earlier = std::iter::successors(trace.previous(timeout), |it| trace.previous(*it));
+    let last = earlier.find(|it| matches!(trace.kind(*it), EventKind::Timer | EventKind::Crash));
+    let turns = last.map_or(0, |it| trace.turn_of(it))..trace.turn_of(timeout);
+    run.engine
+        .tape()
+        .actions()
+        .iter()
+        .any(|it| it.act == Act::Timeout(node) && turns.contains(&it.after_turn))
+}
+
+/// Returns whether the server began `takeover` as it restarted, which means that it found no epoch on its disk.
+fn is_on_restart(run: &Evidence<'_>, takeover: EventId) -> bool {
+    input_of(run.trace(), takeover).is_some_and(|it| run.trace().kind(it) == EventKind::Restart)
+}
+
+fn is_split_by_restart(run: &Evidence<'_>) -> bool {
+    first_overlap(run, IN_CHARGE).and_then(|(_, later)| later.began).is_some_and(|it| is_on_restart(run, it))
+}
+
+fn is_last_takeover_on_restart(run: &Evidence<'_>) -> bool {
+    events(run, EventKind::Decide, TAKES_OVER).next_back().is_some_and(|it| is_on_restart(run, it))
+}
+
+fn is_last_takeover_forced(run: &Evidence<'_>) -> bool {
+    events(run, EventKind::Decide, TAKES_OVER).next_back().is_some_and(|it| is_forced(run, it))
+}
+
+/// Names the `standby` that became a second primary, and the `cause` of its timeout.
 fn false_alarm(run: &Evidence<'_>) -> Option<Values> {
-    let (earlier, later) = first_overlap(run, IN_CHARGE)?;
-    let is_heartbeat =
-        |sent| run.trace().label_word(sent) == "beat" && run.trace().node(sent) == earlier.node;
-    Some(vec![("cause", mishaps::silence(run, later.began?, [later.node, earlier.node], &is_heartbeat)?)])
+    let (trace, (earlier, later)) = (run.trace(), first_overlap(run, IN_CHARGE)?);
+    let takeover = later.began?;
+    let timeout = input_of(trace, takeover).filter(|it| trace.kind(*it) == EventKind::Timer)?;
+    let [standby, primary] = [later.node, earlier.node].map(|it| trace.shown_name(it));
+    let is_heartbeat = |sent| trace.label_word(sent) == "beat" && trace.node(sent) == earlier.node;
+    let epoch = |node| {
+        let saved =
+            events(run, EventKind::Write, "epoch").rfind(|it| *it < timeout && trace.node(*it) == node);
+        saved.and_then(|it| trace.label_number(it))
+    };
+    let is_of_tenure = |sent| Some(sent) > earlier.began && sent < timeout && is_heartbeat(sent);
+    let was_stopped = mishaps::stoppage(trace, earlier.node, earlier.from, later.from).is_some();
+    let cause = if is_forced(run, takeover) {
+        translated!("cause.failover.forced").to_owned()
+    } else if !was_stopped && !events(run, EventKind::Send, "beat").any(is_of_tenure) {
+        say!("cause.failover.no-heartbeat", primary)
+    } else if let Some(silence) = mishaps::silence(run, takeover, [later.node, earlier.node], &is_heartbeat) {
+        silence
+    } else if epoch(later.node) > epoch(earlier.node) {
+        say!("cause.failover.old-epoch", standby, primary)
+    } else {
+        return None;
+    };
+    Some(vec![("standby", standby.to_owned()), ("cause", cause)])
 }
 
 /// Describes the servers, if they are all `absent`.
@@ -112,6 +166,9 @@ pub(super) const TABLE: super::Table = super::Table {
     milestones: &[],
     observations: &[
         ("false-alarm", super::Naming(false_alarm)),
+        ("forced-takeover", super::Plain(is_last_takeover_forced)),
+        ("split-by-restart", super::Plain(is_split_by_restart)),
+        ("takeover-on-restart", super::Plain(is_last_takeover_on_restart)),
         ("stopped-servers", super::Naming(stopped_servers)),
         ("absent-file", super::Naming(absent_file)),
         ("stale-write-rejected", super::Plain(is_stale_write_rejected)),

@@ -18,6 +18,11 @@ fn publications(trace: &Trace) -> impl DoubleEndedIterator<Item = (EventId, u32)
     trace.events().filter_map(read).filter(move |it| is_saved(trace, it.0))
 }
 
+/// Returns the first publication of the highest version. A source that accepts old news can repeat a version.
+fn latest_publication(trace: &Trace) -> Option<(EventId, u32)> {
+    publications(trace).rev().max_by_key(|it| it.1)
+}
+
 /// Checks that every version that a node has learned was published before.
 pub(super) fn integrity(run: &Evidence<'_>) -> PropertyState {
     let trace = run.trace();
@@ -37,7 +42,7 @@ pub(super) fn integrity(run: &Evidence<'_>) -> PropertyState {
 
 /// Checks that no running node is behind the latest published version.
 pub(super) fn delivery(run: &Evidence<'_>) -> PropertyState {
-    let Some((_, version)) = publications(run.trace()).next_back() else {
+    let Some((_, version)) = latest_publication(run.trace()) else {
         return PropertyState::Unknown(translated!("property.gossip.unpublished").to_owned());
     };
     if running(run).next().is_none() {
@@ -61,7 +66,7 @@ pub(super) fn last_delivery(run: &Evidence<'_>) -> Option<EventId> {
 /// Splits the nodes into those that have, and those that lack, the latest news, whether they are running or not.
 fn informed(run: &Evidence<'_>) -> Option<(Vec<NodeId>, Vec<NodeId>)> {
     let trace = run.trace();
-    let (publication, version) = publications(trace).next_back()?;
+    let (publication, version) = latest_publication(trace)?;
     let has_learned = |node| {
         events(run, EventKind::Local, LEARNS)
             .any(|it| trace.node(it) == node && trace.label_number(it) >= Some(version))
@@ -91,6 +96,14 @@ fn absent_informants(run: &Evidence<'_>) -> Option<Values> {
     absence::shortfall(run, node, &Vec::from_iter(informants), 1)
 }
 
+/// Names the running nodes that have had the latest news, but have `regressed` to an older version.
+fn overwritten_news(run: &Evidence<'_>) -> Option<Values> {
+    let PropertyState::Pending(_, mut behind) = delivery(run) else { return None };
+    let (holders, _) = informed(run)?;
+    behind.retain(|node| holders.contains(node));
+    (!behind.is_empty()).then(|| vec![("regressed", names(run, &behind))])
+}
+
 /// Describes the nodes that are `absent`, and lack the latest news.
 fn lagging_nodes(run: &Evidence<'_>) -> Option<Values> {
     Some(vec![("absent", absence::stopped(run, &informed(run)?.1)?)])
@@ -102,6 +115,7 @@ pub(super) const TABLE: super::Table = super::Table {
     observations: &[
         ("stranded-news", super::Naming(stranded_news)),
         ("absent-informants", super::Naming(absent_informants)),
+        ("overwritten-news", super::Naming(overwritten_news)),
         ("lagging-nodes", super::Naming(lagging_nodes)),
     ],
 };

@@ -7,7 +7,7 @@ use lightcone_programs::lease::{HOLDS, LENT_TO, RECORD};
 use lightcone_words::{say, translated};
 
 use super::observations::Values;
-use super::{PropertyState, absence, events, first_overlap, mishaps, reachable, running, waiting};
+use super::{PropertyState, absence, events, first_overlap, mishaps, name_at, reachable, running, waiting};
 use crate::scenes::Evidence;
 use crate::scenes::received::input_of;
 
@@ -42,7 +42,20 @@ pub(super) fn progress(run: &Evidence<'_>) -> PropertyState {
     match cut_off.filter(|_| clients.is_empty()) {
         // The client only finished an update that it had begun, which does not show that it can make another.
         Some(node) => PropertyState::Unknown(say!("property.lease.cut-off", node = trace.shown_name(node))),
-        None => waiting(run, clients),
+        None => waiting_for_update(run, clients),
+    }
+}
+
+/// Like [`waiting`], but says so if each of the `clients` has completed an update that no longer counts.
+fn waiting_for_update(run: &Evidence<'_>, clients: Vec<NodeId>) -> PropertyState {
+    let has_updated =
+        |client: &NodeId| events(run, EventKind::Decide, WROTE).any(|it| run.trace().node(it) == *client);
+    let is_another = clients.iter().all(has_updated);
+    match waiting(run, clients) {
+        PropertyState::Pending(detail, clients) if is_another => {
+            PropertyState::Pending(say!("property.lease.another", detail), clients)
+        }
+        state => state,
     }
 }
 
@@ -103,23 +116,97 @@ fn stopped_holder(run: &Evidence<'_>) -> Option<Values> {
     Some(vec![("cause", mishaps::stoppage(run.trace(), earlier.node, later.from, later.from)?)])
 }
 
-/// Names the last `writer` whose value was stored after its lease had ended, and the `cause` of the delay.
-fn late_write(run: &Evidence<'_>) -> Option<Values> {
-    let trace = run.trace();
-    events(run, EventKind::Write, RECORD).rev().find_map(|record| {
+/// A value that the storage has recorded, with the lease that its writer was last granted before sending it.
+struct StoredWrite<'a> {
+    record: EventId,
+    sent: EventId,
+    writer: NodeId,
+    lease: Note<'a>,
+}
+
+impl<'a> StoredWrite<'a> {
+    fn at(run: &Evidence<'a>, record: EventId) -> Option<Self> {
+        let trace = run.trace();
         let sent = trace.cause_elsewhere(input_of(trace, record)?)?;
         let writer = trace.node(sent);
         let is_own = |it: &Note<'_>| it.words == LENT_TO && it.number == Some(writer.0.into());
         let lease = trace.notes().rfind(|it| is_own(it) && it.from <= trace.at(sent))?;
-        let end = lease.to.filter(|end| *end <= trace.at(record))?;
-        let is_relevant = |sent| trace.at(sent) >= lease.from;
+        Some(Self { record, sent, writer, lease })
+    }
+
+    /// Returns the end of the lease, if the value was recorded after it.
+    fn missed_end(&self, run: &Evidence<'_>) -> Option<TrueTime> {
+        self.lease.to.filter(|end| *end <= run.trace().at(self.record))
+    }
+
+    fn named(&self, run: &Evidence<'_>) -> Values {
+        vec![("writer", run.trace().shown_name(self.writer).to_owned())]
+    }
+}
+
+/// Returns the first write that did not raise the counter and the one before it, in the order of their leases.
+fn conflict<'a>(run: &Evidence<'a>) -> Option<[StoredWrite<'a>; 2]> {
+    let trace = run.trace();
+    let records = || events(run, EventKind::Write, RECORD);
+    let (before, after) =
+        records().zip(records().skip(1)).find(|it| trace.label_number(it.1) <= trace.label_number(it.0))?;
+    let (before, after) = (StoredWrite::at(run, before)?, StoredWrite::at(run, after)?);
+    Some(if after.lease.from < before.lease.from { [after, before] } else { [before, after] })
+}
+
+/// Names a `writer` whose value was stored after its lease had ended, and the `cause` of the delay. It prefers the
+/// writer of the [`conflict`], and then the last.
+fn late_write(run: &Evidence<'_>) -> Option<Values> {
+    let trace = run.trace();
+    let all = events(run, EventKind::Write, RECORD).rev().filter_map(|it| StoredWrite::at(run, it));
+    conflict(run).map(|[older, _]| older).into_iter().chain(all).find_map(|write| {
+        let (end, ends) = (write.missed_end(run)?, [trace.node(write.record), write.writer]);
+        let is_relevant = |sent| trace.at(sent) >= write.lease.from;
         let cause = match events(run, EventKind::Timer, "lease over").find(|it| trace.at(*it) == end) {
-            Some(expiry) => mishaps::silence(run, expiry, [trace.node(record), writer], &is_relevant)?,
+            Some(expiry) => mishaps::silence(run, expiry, ends, &is_relevant)?,
             // The writer released its lease, because a retransmission had been stored.
-            None => mishaps::about(trace, trace.message(sent)?, translated!("mishap.late")),
+            None => mishaps::about(trace, trace.message(write.sent)?, translated!("mishap.late")),
         };
-        Some(vec![("writer", trace.shown_name(writer).to_owned()), ("cause", cause)])
+        Some([write.named(run), vec![("cause", cause)]].concat())
     })
+}
+
+/// Names the `writer` of the [`conflict`], if a crash of the lock service ended its lease, and the other lease began
+/// before its value was stored.
+fn lease_ended_by_crash(run: &Evidence<'_>) -> Option<Values> {
+    let (trace, [older, newer]) = (run.trace(), conflict(run)?);
+    let end = older.missed_end(run)?;
+    events(run, EventKind::Crash, "crash")
+        .find(|it| trace.node(*it) == older.lease.node && trace.at(*it) == end)?;
+    (end..=trace.at(older.record)).contains(&newer.lease.from).then(|| older.named(run))
+}
+
+/// Names the `writer` of the [`conflict`], and the `sender` of a release that ended its lease but was meant for another.
+fn lease_ended_by_old_release(run: &Evidence<'_>) -> Option<Values> {
+    let (trace, [older, _]) = (run.trace(), conflict(run)?);
+    let end = older.missed_end(run)?;
+    let is_last = |it: &EventId| trace.at(*it) == end && Some(*it) > older.lease.began;
+    let sent = trace.sent(trace.message(events(run, EventKind::Receive, "release").find(is_last)?)?)?;
+    let is_old = trace.node(sent) != older.writer || trace.at(sent) < older.lease.from;
+    is_old.then(|| [older.named(run), vec![("sender", name_at(run, sent))]].concat())
+}
+
+/// Names the `writer` of the [`conflict`], if the storage restarted between the newer lease's write and its own.
+fn late_write_after_restart(run: &Evidence<'_>) -> Option<Values> {
+    let (trace, [older, newer]) = (run.trace(), conflict(run)?);
+    let mut between = trace.events_from(newer.record.index()).take_while(|it| *it < older.record);
+    between
+        .find(|it| trace.kind(*it) == EventKind::Restart && trace.node(*it) == trace.node(older.record))?;
+    Some(older.named(run))
+}
+
+/// Names the `holder` of the current lease, if it is down.
+fn crashed_holder(run: &Evidence<'_>) -> Option<Values> {
+    let lease = run.trace().notes().rfind(|it| it.words == LENT_TO && it.to.is_none())?;
+    let holder =
+        NodeId::first(run.engine.setup().nodes.len()).find(|it| lease.number == Some(it.0.into()))?;
+    let is_down = run.engine.status(holder) == NodeStatus::Down;
+    is_down.then(|| vec![("holder", run.trace().shown_name(holder).to_owned())])
 }
 
 /// Names the reason for which a waiting client does not hear from the lock service or the storage.
@@ -136,6 +223,10 @@ pub(super) const TABLE: super::Table = super::Table {
     observations: &[
         ("stopped-holder", super::Naming(stopped_holder)),
         ("late-write", super::Naming(late_write)),
+        ("late-write-after-restart", super::Naming(late_write_after_restart)),
+        ("lease-ended-by-crash", super::Naming(lease_ended_by_crash)),
+        ("lease-ended-by-old-release", super::Naming(lease_ended_by_old_release)),
+        ("crashed-holder", super::Naming(crashed_holder)),
         ("absent-service", super::Naming(absent_service)),
         ("increment-stored", super::Plain(is_increment_stored)),
         ("increment-under-lease", super::Plain(is_increment_under_lease)),

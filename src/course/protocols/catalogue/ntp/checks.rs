@@ -42,12 +42,20 @@ impl Sample {
     }
 
     /// Returns the event at which the client sent the request. Both messages are labelled with its timestamp.
+    /// Polls within one millisecond share it, but the server answers them in the order of their arrival.
     fn request(&self, trace: &Trace) -> Option<EventId> {
         let reply = self.reply(trace)?;
         let label = trace.label(reply).replace("Reply", "Request");
-        trace
-            .events()
-            .rfind(|&it| it < reply && trace.kind(it) == EventKind::Send && trace.label(it) == label)
+        let earlier = std::iter::successors(trace.previous(reply), |it| trace.previous(*it));
+        let (mut arrivals, mut answered) = (Vec::new(), 0);
+        for event in earlier.take_while(|it| trace.kind(*it) != EventKind::Restart) {
+            match trace.kind(event) {
+                EventKind::Receive if trace.label(event) == label => arrivals.push(event),
+                EventKind::Send if trace.label(event) == trace.label(reply) => answered += 1,
+                _ => {}
+            }
+        }
+        trace.sent(trace.message(*arrivals.iter().nth_back(answered)?)?)
     }
 
     /// Returns the distance from the true offset of the clocks that the sample read. If the server's clock was
@@ -124,7 +132,10 @@ pub(super) fn reachability(run: &Evidence<'_>) -> PropertyState {
     }
     let trace = run.trace();
     let answered = samples(trace).next_back().map(|sample| sample.event);
-    let is_waiting = events(run, EventKind::Timer, "poll").next_back() > answered;
+    // A poll on the user's command is a local event.
+    let is_waiting = [EventKind::Timer, EventKind::Local]
+        .iter()
+        .any(|kind| events(run, *kind, "poll").next_back() > answered);
     // An inaccurate client polls until the deadline, which can fall in the middle of a slow but healthy exchange.
     let is_under_way = !run.engine.in_flight().is_empty() || run.engine.timers(SERVER).next().is_some();
     let is_recent = answered.is_some_and(|it| run.engine.now().since(trace.at(it)) <= MAX_REPLY_AGE);
@@ -160,6 +171,15 @@ fn unequal_delays(run: &Evidence<'_>) -> Option<Values> {
     is_cause.then(|| vec![("request", request.to_string()), ("reply", reply.to_string())])
 }
 
+/// Names the offset of the client's `fastest` recent sample, if it is within the tolerance.
+fn accurate_fastest(run: &Evidence<'_>) -> Option<Values> {
+    let state = run.memory(CLIENT)?;
+    // Each sample is a delay and an offset.
+    let fastest = state["samples"].as_array()?.iter().min_by_key(|it| it[0].as_i64())?[1].as_i64()?;
+    let actual = offset_of(|node| run.trace().wall_at(node, run.engine.now()));
+    (fastest.abs_diff(actual) <= TOLERANCE).then(|| vec![("fastest", fastest.to_string())])
+}
+
 fn absent_server(run: &Evidence<'_>) -> Option<Values> {
     absence::shortfall(run, CLIENT, &[SERVER], 1)
 }
@@ -173,6 +193,7 @@ pub(super) const TABLE: super::Table = super::Table {
     milestones: &[("ntp-accuracy", say!("milestone.ntp"), first_accurate_sample)],
     observations: &[
         ("clock-set-in-estimate", super::Plain(is_clock_set_in_estimate)),
+        ("accurate-fastest", super::Naming(accurate_fastest)),
         ("unequal-delays", super::Naming(unequal_delays)),
         ("absent-server", super::Naming(absent_server)),
         ("clock-set-in-exchange", super::Plain(is_clock_set_in_exchange)),

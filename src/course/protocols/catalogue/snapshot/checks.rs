@@ -2,18 +2,19 @@
 
 use lightcone_engine::base::{EventId, MessageId, NodeId};
 use lightcone_engine::sim::{EventKind, Trace};
-use lightcone_programs::ledger::{LISTENS, PAYS, SUM, UNDER_WAY, WRITES_DOWN};
+use lightcone_programs::ledger::{LISTENS, PAYS, Packet, SUM, UNDER_WAY, WRITES_DOWN};
 use lightcone_words::{say, translated};
 
 use super::observations::Values;
 use super::{PropertyState, absence, events, mishaps, names, running, waiting};
+use crate::scenes::received::{input_of, sent_message};
 use crate::scenes::{Evidence, TOTAL_STOCK};
 
-const INITIATOR: NodeId = NodeId(0);
+const COLLECTOR: NodeId = NodeId(0);
 const MARKER: &str = "marker";
 const REPORT: &str = "report";
 
-/// Returns the event at which the initiator adds up the snapshot.
+/// Returns the event at which the collector adds up the snapshot.
 pub(super) fn total(run: &Evidence<'_>) -> Option<EventId> {
     events(run, EventKind::Decide, SUM).next()
 }
@@ -29,6 +30,10 @@ pub(super) fn conserved(run: &Evidence<'_>) -> PropertyState {
             let detail = say!("property.snapshot.omits", node = names(run, &[omitted]));
             PropertyState::Violated(Some(event), detail, vec![omitted])
         }
+        TOTAL_STOCK if opposite_errors(run, event).is_some() => {
+            let detail = translated!("property.snapshot.cancels").to_owned();
+            PropertyState::Violated(Some(event), detail, vec![run.trace().node(event)])
+        }
         TOTAL_STOCK => PropertyState::Holds,
         total => {
             let detail = say!("property.snapshot.wrong", total, expected = TOTAL_STOCK);
@@ -37,11 +42,11 @@ pub(super) fn conserved(run: &Evidence<'_>) -> PropertyState {
     }
 }
 
-/// Returns a node whose part of the snapshot the initiator lacked when it computed `sum`.
+/// Returns a node whose part of the snapshot the collector lacked when it computed `sum`.
 fn omitted_node(run: &Evidence<'_>, sum: EventId) -> Option<NodeId> {
     let trace = run.trace();
     let has_reported = |node| {
-        if node == INITIATOR {
+        if node == COLLECTOR {
             let mut waits = trace.notes().filter(|it| it.node == node && it.words == LISTENS);
             return waits.all(|it| it.to.is_some_and(|to| to <= trace.at(sum)));
         }
@@ -63,7 +68,7 @@ pub(super) fn complete(run: &Evidence<'_>) -> PropertyState {
     };
     match waiting(run, running(run).filter(awaits_marker).collect()) {
         PropertyState::Holds => {
-            PropertyState::Pending(translated!("property.snapshot.incomplete").to_owned(), vec![INITIATOR])
+            PropertyState::Pending(translated!("property.snapshot.incomplete").to_owned(), vec![COLLECTOR])
         }
         pending => pending,
     }
@@ -101,34 +106,112 @@ fn is_counted(run: &Evidence<'_>, event: EventId) -> bool {
         || events(run, EventKind::Local, UNDER_WAY).any(|it| trace.turn_of(it) == trace.turn_of(event))
 }
 
-/// Names the `cause` of a wrong total: a report that was added twice, or a payment that was not counted exactly once.
-fn miscount(run: &Evidence<'_>) -> Option<Values> {
-    let (trace, sum) = (run.trace(), total(run)?);
-    let found = |message, clause| Some(vec![("cause", mishaps::about(trace, message, clause))]);
-    let has_markers = originals(run, MARKER).next().is_some();
-    let is_repeated = |message, is_added: &dyn Fn(EventId) -> bool| {
-        !has_channels(run)
-            && trace.arrivals(message).into_iter().filter(|it| *it < sum && is_added(*it)).count() > 1
-    };
-    if let Some(report) = originals(run, REPORT).find(|it| is_repeated(*it, &|_| true)) {
-        return found(report, translated!("mishap.duplicated"));
+/// Returns an event of the turn in which the receiver of `payment` added it to its stock. A FIFO channel may buffer it
+/// first, and acknowledges it only then.
+fn crediting(run: &Evidence<'_>, payment: MessageId) -> Option<EventId> {
+    let trace = run.trace();
+    if !has_channels(run) {
+        return reading(trace, payment);
     }
-    let is_excess = trace.label_number(sum)? > TOTAL_STOCK;
+    let Packet::Data(number, _) = sent_message(trace, trace.sent(payment)?)? else { return None };
+    events(run, EventKind::Send, "ack").find(|&ack| {
+        trace.node(ack) == trace.receiver(payment)
+            && trace.message(ack).is_some_and(|it| trace.receiver(it) == trace.sender(payment))
+            && matches!(sent_message(trace, ack), Some(Packet::Ack(count)) if count > number)
+    })
+}
+
+fn has_markers(run: &Evidence<'_>) -> bool {
+    originals(run, MARKER).next().is_some()
+}
+
+/// Returns whether `message` arrived more than once before `sum`, at events that `is_added` accepts.
+fn is_repeated(
+    run: &Evidence<'_>,
+    message: MessageId,
+    sum: EventId,
+    is_added: &dyn Fn(EventId) -> bool,
+) -> bool {
+    let arrivals = run.trace().arrivals(message);
+    !has_channels(run) && arrivals.into_iter().filter(|it| *it < sum && is_added(*it)).count() > 1
+}
+
+/// Returns whether the receiver of `payment` handled its sender's marker first.
+fn is_overtaken(run: &Evidence<'_>, payment: MessageId) -> bool {
+    let trace = run.trace();
+    let link = |message| (trace.sender(message), trace.receiver(message));
+    let mut markers = originals(run, MARKER).filter(|it| link(*it) == link(payment));
+    let marker = markers.find_map(|it| crediting(run, it));
+    marker.is_some_and(|marker| crediting(run, payment).is_none_or(|it| marker < it))
+}
+
+/// Describes a payment that the total at `sum` includes too often if `is_excess`, or else one that it omits.
+fn miscounted_payment(run: &Evidence<'_>, sum: EventId, is_excess: bool) -> Option<String> {
+    let (trace, has_markers) = (run.trace(), has_markers(run));
+    let is_overruled = run.engine.overruled() > 0;
+    if has_markers && has_channels(run) && !is_overruled {
+        return None;
+    }
     originals(run, PAYS).find_map(|payment| {
-        let (has_left, arrival) = (is_before_record(run, trace.sent(payment)?), reading(trace, payment));
+        let (has_left, arrival) = (is_before_record(run, trace.sent(payment)?), crediting(run, payment));
         let clause = match (is_excess, has_left, arrival.is_some_and(|it| is_counted(run, it))) {
-            (true, ..) if is_repeated(payment, &|it| is_counted(run, it)) => translated!("mishap.duplicated"),
+            (true, ..) if is_repeated(run, payment, sum, &|it| is_counted(run, it)) => {
+                translated!("mishap.duplicated")
+            }
             (true, false, true) if has_markers => translated!("cause.snapshot.overtook"),
             (true, false, true) => translated!("cause.snapshot.twice"),
             (false, true, false) => match mishaps::loss(trace, payment, trace.at(sum)) {
-                Some(loss) if arrival.is_none() => return Some(vec![("cause", loss)]),
+                Some(loss) if arrival.is_none() => return Some(loss),
+                _ if is_overruled && !is_overtaken(run, payment) => translated!("cause.snapshot.in-transit"),
                 _ if has_markers => translated!("cause.snapshot.overtaken"),
                 _ => translated!("cause.snapshot.in-transit"),
             },
             _ => return None,
         };
-        found(payment, clause)
+        Some(mishaps::about(trace, payment, clause))
     })
+}
+
+/// Describes two miscounted payments, one of which raises the total at `sum` while the other lowers it.
+fn opposite_errors(run: &Evidence<'_>, sum: EventId) -> Option<String> {
+    let (excess, deficit) = (miscounted_payment(run, sum, true)?, miscounted_payment(run, sum, false)?);
+    Some(say!("cause.snapshot.cancels", excess, deficit))
+}
+
+/// Describes a crash between a send and the write that ends its handler.
+fn torn_step(run: &Evidence<'_>) -> Option<String> {
+    let trace = run.trace();
+    let last_events =
+        trace.events().filter(|it| trace.kind(*it) == EventKind::Crash).filter_map(|it| trace.previous(it));
+    let sends = last_events.filter(|it| trace.kind(*it) == EventKind::Send && trace.label_word(*it) != "ack");
+    let message = sends.filter_map(|it| trace.message(it)).find(|it| !trace.is_retry(*it))?;
+    Some(mishaps::about(trace, message, translated!("cause.snapshot.torn")))
+}
+
+/// Names the `cause` of a wrong total: a report that was added twice, or a payment that was not counted exactly once.
+fn miscount(run: &Evidence<'_>) -> Option<Values> {
+    let (trace, sum) = (run.trace(), total(run)?);
+    let found = trace.label_number(sum)?;
+    let cause = match originals(run, REPORT).find(|it| is_repeated(run, *it, sum, &|_| true)) {
+        Some(report) => Some(mishaps::about(trace, report, translated!("mishap.duplicated"))),
+        None if found == TOTAL_STOCK => opposite_errors(run, sum),
+        None => miscounted_payment(run, sum, found > TOTAL_STOCK),
+    };
+    Some(vec![("cause", cause.or_else(|| torn_step(run))?)])
+}
+
+/// Names the `initiators`, if several nodes recorded their stock on a command instead of on a marker.
+fn several_initiators(run: &Evidence<'_>) -> Option<Values> {
+    let trace = run.trace();
+    let is_told =
+        |it: &EventId| input_of(trace, *it).is_none_or(|input| trace.turn_of(input) != trace.turn_of(*it));
+    let mut nodes =
+        Vec::from_iter(events(run, EventKind::Local, WRITES_DOWN).filter(is_told).map(|it| trace.node(it)));
+    nodes.dedup();
+    if nodes.len() < 2 || !has_markers(run) {
+        return None;
+    }
+    Some(vec![("initiators", names(run, &nodes))])
 }
 
 /// Names the `cause` of an incomplete snapshot: a message that never arrived, or else the nodes that are not running.
@@ -140,11 +223,24 @@ fn stall(run: &Evidence<'_>) -> Option<Values> {
         needed.iter().flat_map(|label| originals(run, label)).filter(|it| reading(trace, *it).is_none());
     let cause = unread.find_map(|message| mishaps::loss(trace, message, run.engine.now()));
     let all = Vec::from_iter(NodeId::first(run.engine.setup().nodes.len()));
-    Some(vec![("cause", cause.or_else(|| absence::stopped(run, &all))?)])
+    Some(vec![("cause", cause.or_else(|| absence::stopped(run, &all)).or_else(|| untold(run, all))?)])
+}
+
+/// Describes those of `nodes` that nobody has told to record their stock, in an empty run without markers.
+fn untold(run: &Evidence<'_>, mut nodes: Vec<NodeId>) -> Option<String> {
+    nodes.retain(|node| events(run, EventKind::Local, WRITES_DOWN).all(|it| run.trace().node(it) != *node));
+    if nodes.is_empty() || has_markers(run) || !run.dials().is_empty_run() {
+        return None;
+    }
+    Some(say!("cause.snapshot.untold", names = names(run, &nodes)))
 }
 
 pub(super) const TABLE: super::Table = super::Table {
     properties: &[("snapshot-conserved", conserved), ("snapshot-complete", complete)],
     milestones: &[("snapshot-complete", say!("milestone.snapshot"), total)],
-    observations: &[("miscount", super::Naming(miscount)), ("stall", super::Naming(stall))],
+    observations: &[
+        ("miscount", super::Naming(miscount)),
+        ("stall", super::Naming(stall)),
+        ("several-initiators", super::Naming(several_initiators)),
+    ],
 };
