@@ -4,12 +4,13 @@
 // | In or near the element | Means |
 // |---|---|
 // | `data-words` | UI strings, as lines of `name: text` |
-// | `data-list` | the course as a `course.txt` of title, module marker, parts and ids. After a change the element sends the event `listed` |
+// | `data-list` | the course as a `course.txt` of title, module marker, parts, ids and notes. After a change the element sends the event `listed` |
 // | `data-module` | JSON: for each edition of the module, its parts as rows of id, title, `extras` and the lessons' ids |
 // | the event `replaced` | the page has changed `data-list` to another version of the draft |
 // | the events `replace-course`, `clear-course`, `keep-only-lessons` | the element is about to discard the teacher's work, unless the page cancels the event |
 // | a child `data` | a custom lesson: `value` is the id, and the content is the lesson's source |
 // | `input[data-term]` in its parent | a lesson's checkbox: `value` is the id, and `data-term` the name |
+// | `data-note` of a checkbox's row | the note that a Lab task had when it left the draft |
 // | `button[data-course]` in its parent | a preset course in the `data-list` format; a click makes it the draft |
 // | a `select` in a checkbox's row | a puzzle's level: each option has a lesson id and `data-minutes` |
 
@@ -23,6 +24,9 @@
   const UNTITLED = "Lightcone";
   const TITLE = "title: ";
   const MODULE = "module: ";
+  const NOTE = "note: ";
+  /** The length of the end of a task's id that names its note in a link. See `src/app/logic/address/task_link/note.rs`. */
+  const CHECKSUM = 6;
   const ENDINGS = { html: ".html", scorm: "-scorm.zip", zip: "-site.zip" };
   /** Number of variants offered for each problem set: one for each week of a term. */
   const SETS = 15;
@@ -45,6 +49,9 @@
 
   /** @param {string} line */
   const isPart = (line) => line.startsWith("[");
+
+  /** @param {string} line */
+  const isNote = (line) => line.startsWith(NOTE);
 
   /**
    * Strips the variant suffix from a problem set's id. Other ids are unchanged. See `src/app/logic/hand_in/grading/problem_set_copies.rs`.
@@ -115,6 +122,8 @@
     #words = new Map();
     /** The ids of the lessons and the `[titles]` of the parts, in order. @type {string[]} */
     #lines = [];
+    /** The teacher's sentences, by task id. @type {Map<string, string>} */
+    #notes = new Map();
     /** The edition in the course's module marker. */
     #edition = "";
     /** The parts of the module that the course includes. Empty if it has no marker. @type {ModulePart[]} */
@@ -186,7 +195,8 @@
       const parts = JSON.parse(this.dataset.module ?? "[]")[Number(edition) - 1] ?? [];
       this.#edition = edition;
       this.#parts = parts.filter(([id]) => ids.includes(id)).map(([id, name, extras, ...lessons]) => ({ id, heading: `[${name}]`, extras, lessons }));
-      [this.#lines, this.#title.value] = [lines, title.slice(TITLE.length)];
+      lines.forEach((line, place) => (isNote(line) ? this.#notes.set(lines[place - 1], line.slice(NOTE.length)) : this.#notes.set(line, "")));
+      [this.#lines, this.#title.value] = [lines.filter((line) => !isNote(line)), title.slice(TITLE.length)];
       this.#arrange();
     }
 
@@ -245,7 +255,13 @@
     /** @param {string} title */
     #list(title) {
       const marker = this.#parts.length > 0 ? [MODULE + this.#marker().join(" ")] : [];
-      return [TITLE + title, ...marker, ...this.#lines, ""].join("\n");
+      const lines = this.#lines.flatMap((line) => (this.#note(line) ? [line, NOTE + this.#note(line)] : [line]));
+      return [TITLE + title, ...marker, ...lines, ""].join("\n");
+    }
+
+    /** @param {string} id */
+    #note(id) {
+      return this.#notes.get(id) ?? this.#box(id)?.closest("li")?.dataset.note ?? "";
     }
 
     /** Returns the list as a file. It names a replacement by its file, so that a site keeps its progress apart. */
@@ -342,6 +358,7 @@
       };
       const name = el("span", {}, el("b", {}, lesson));
       if (term === undefined) name.append(el("small", { className: "field-error" }, this.#say("missing")));
+      if (this.#note(line)) name.append(el("small", {}, this.#note(line)));
       const level = levelOf(this.#box(line), line);
       if (level) name.append(el("small", {}, level.text));
       if (this.#box(line)?.closest(".problem-sets")) name.append(this.#setChooser(line, place, lesson));
@@ -394,6 +411,7 @@
         else if (last[0] === "lessons") last[1] += `,${line}`;
         else pairs.push(["lessons", line]);
       }
+      for (const id of this.#ids()) if (this.#note(id)) pairs.push([`note-${id.slice(-CHECKSUM)}`, this.#note(id)]);
       const language = new URLSearchParams(location.search).get("lang");
       if (language) pairs.push(["lang", language]);
       const href = `${location.origin}${location.pathname}?${String(new URLSearchParams(pairs)).replaceAll("%2C", ",")}#course`;

@@ -192,7 +192,7 @@ async fn task_rows(course: Course) -> Vec<El> {
     for (_, id) in ids.iter().enumerate().filter(|(place, id)| !ids[..*place].contains(id)) {
         let Ok(text) = library::text(id).await else { continue };
         let title = &*Outline::of(&text).title.leak();
-        let row = checkbox_row(&Topic::of_task(id, title), None);
+        let row = checkbox_row(&Topic::of_task(id, title), None).attr("data-note", &made::task_note(id));
         let remove = own.contains(id).then(|| remove_task(id, title, &row));
         rows.push(row.maybe(remove));
     }

@@ -2,14 +2,18 @@
 
 mod agreement;
 mod built_in;
+mod composed;
+mod notes;
 mod opening;
 mod recorded;
 mod setting;
+mod struck;
 
 use lightcone_app::lab::actions;
 use lightcone_app::lab::protocol::edits::{self, Edit, When};
 use lightcone_app::protocol_task::{self, Standing};
 use lightcone_app::{LessonMsg, Model, Msg, lesson_file, task_link};
+use lightcone_course::lesson::Lesson;
 use lightcone_course::scenes;
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::EventKind;
@@ -91,8 +95,15 @@ fn perform(model: &mut Model, taps: &[Tap]) {
 
 /// Opens the task `id` as a student's page does.
 pub(super) fn opened_task(id: &str) -> Model {
+    opened(lesson_of(id))
+}
+
+fn lesson_of(id: &str) -> Lesson {
     let text = task_link::text(id).unwrap_or_else(|why| panic!("{id}: {why}"));
-    let lesson = lesson_file::read(&format!("{id}.md"), &text).unwrap_or_else(|bad| panic!("{bad}\n{text}"));
+    lesson_file::read(&format!("{id}.md"), &text).unwrap_or_else(|bad| panic!("{bad}\n{text}"))
+}
+
+fn opened(lesson: Lesson) -> Model {
     let mut model = Model::new(scenes::OPENING);
     model.open_lesson(lesson.id);
     model.dispatch(Msg::Guide(LessonMsg::Show(true)));

@@ -5,13 +5,17 @@
 mod built_in;
 mod code;
 pub mod draft;
+pub mod note;
+pub mod smaller;
 mod spec;
+mod struck;
 
 use lightcone_course::protocols;
 use lightcone_words::say;
 
 pub use self::built_in::{BUILT_IN, built_in_id, missed_condition};
 pub use self::spec::TaskSpec;
+pub(crate) use self::struck::goal_without;
 
 /// The start of every task's ID.
 pub const PREFIX: &str = "task-";

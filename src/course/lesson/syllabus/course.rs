@@ -13,6 +13,9 @@ const TITLE: &str = "title:";
 /// The prefix of the line with the [`ModuleMarker`].
 const MODULE: &str = "module:";
 
+/// The prefix of the line with the teacher's sentence for the Lab task above it.
+const NOTE: &str = "note:";
+
 /// The maximum length of a course title in characters, as limited by SCORM manifests.
 const MAX_TITLE: usize = 200;
 
@@ -73,14 +76,19 @@ pub struct Listed {
     pub is_file: bool,
     /// The title of the part that contains the lesson. Empty if no part heading precedes the entry.
     pub part: String,
+    /// The teacher's sentence for a Lab task, or an empty string.
+    pub note: String,
 }
 
 impl List {
     /// The file name of a course list.
     pub const FILE: &'static str = "course.txt";
 
+    /// The maximum length of a [note](Listed::note), in characters.
+    pub const MAX_NOTE: usize = 200;
+
     /// Parses a `course.txt`. Each line is a lesson ID, a file name, a `[Title]` that starts a part,
-    /// `title: TEXT` or `module: EDITION PARTS`. A `#` starts a comment.
+    /// `title: TEXT`, `note: TEXT` or `module: EDITION PARTS`. A `#` starts a comment.
     pub fn parse(text: &str) -> Self {
         let (mut list, mut part) = (Self::default(), "");
         let mut module_line = None;
@@ -91,6 +99,20 @@ impl List {
                 } else {
                     let why = "the course already has a title; leave one out, or write `[A part]`";
                     list.problems.push(Problem::error(line, why.to_owned()));
+                }
+                continue;
+            }
+            if let Some(note) = value_of(NOTE, text).map(str::trim) {
+                match list.entries.last_mut() {
+                    Some(entry)
+                        if entry.id.starts_with("task-") && note.chars().count() <= Self::MAX_NOTE =>
+                    {
+                        entry.note = note.to_owned();
+                    }
+                    _ => {
+                        let why = "write a note of at most 200 characters, below a Lab task";
+                        list.problems.push(Problem::error(line, why.to_owned()));
+                    }
                 }
                 continue;
             }
@@ -129,7 +151,14 @@ impl List {
             } else {
                 let is_file = is_file_name(name);
                 let file = if is_file { name.to_owned() } else { format!("{id}.md") };
-                list.entries.push(Listed { line, id, file, is_file, part: part.to_owned() });
+                list.entries.push(Listed {
+                    line,
+                    id,
+                    file,
+                    is_file,
+                    part: part.to_owned(),
+                    note: String::new(),
+                });
             }
         }
         if let Some(line) = module_line.filter(|_| list.entries.is_empty()) {
@@ -149,6 +178,9 @@ impl List {
                 text.extend(["[", part, "]\n"]);
             }
             text.extend([entry.id, "\n"]);
+            if !entry.note.is_empty() {
+                text.extend([NOTE, " ", &entry.note, "\n"]);
+            }
         }
         text
     }

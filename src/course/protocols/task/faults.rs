@@ -152,7 +152,8 @@ impl<'a> Rules<'a> {
     }
 
     fn note_given(&mut self, act: &Act) {
-        self.locked_repairs.retain(|repair| repair != act);
+        let ended = if let Act::Wipe(node) = act { &Act::Restart(*node) } else { act };
+        self.locked_repairs.retain(|repair| repair != ended);
         self.locked_repairs.extend(repair_of(act));
     }
 

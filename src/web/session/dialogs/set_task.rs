@@ -2,16 +2,21 @@
 
 use lightcone_app::lab::address as situation;
 use lightcone_app::route::{Route, TeachRoute};
+use lightcone_app::storage_keys::TASK_NOTE;
 use lightcone_app::task_link::draft::{self, Draft, MAX_TARGET};
+use lightcone_app::task_link::note;
+use lightcone_app::task_link::smaller::Smaller;
 use lightcone_course::protocols::task::FaultKind;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 
 use crate::kit::dialog::{close_button, head};
-use crate::kit::dom;
 use crate::kit::el::{El, button, el};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
+use crate::kit::{dom, storage};
+use crate::session::lab::search::content::{Slices, action_list};
 use crate::session::page::Page;
 use crate::shell::library::made;
 use crate::shell::{address, share};
@@ -54,18 +59,55 @@ fn form(page: Page, drafts: Vec<Draft>) -> Vec<El> {
         .class("task-kinds")
         .child(el("legend").text(say!("task-form.kinds")))
         .children(FaultKind::ALL.map(|kind| kind_box(chosen, kind)));
-    let outcome = Memo::new(move || chosen.with(|it| it.check().map(|()| it.task.id())));
+    let task_id = Memo::new(move || chosen.with(|it| it.check().map(|()| it.task.id())));
+    let (note_field, typed) = note_field(page);
+    let outcome = move || Ok::<_, String>((task_id.get()?, typed.with(|text| note::checked(text))?));
     let refusal = el("p").class("field-error").attr("role", "alert");
     vec![
         labelled(say!("task-form.goal"), goals.on("change", choose)),
         el("p").text_by(move || chosen.with(Draft::summary)),
         kinds,
         labelled(say!("task-form.target"), target),
-        el("div").class("task-outcome").shows(move || match outcome.get() {
-            Ok(id) => untrack(|| ways_to_assign(page, chosen, id)),
+        el("div").attr("aria-live", "polite").shows(move || vec![smaller_solution(chosen.get())]),
+        note_field,
+        el("div").class("task-outcome").shows(move || match outcome() {
+            Ok((id, note)) => untrack(|| ways_to_assign(page, chosen, id, note)),
             Err(why) => vec![refusal.clone().html("").text(&why)],
         }),
     ]
+}
+
+/// Builds an element that stays empty unless a search in the background solves `draft` with fewer faults.
+fn smaller_solution(draft: Draft) -> El {
+    let (note, mut slices) = (el("div").class("task-smaller"), Slices::new());
+    let own = note.clone();
+    spawn_local(async move {
+        let Some(mut search) = Smaller::of_draft(&draft) else { return };
+        while search.advance() {
+            if slices.is_due() && !slices.pause().await {
+                return;
+            }
+        }
+        if let Some((sentence, actions)) = search.found() {
+            let _ = own.child(el("p").text(&sentence)).maybe(action_list(&actions));
+        }
+    });
+    note
+}
+
+/// Builds the field for the teacher's own sentence, and returns it with its text. The text outlasts the dialog.
+fn note_field(page: Page) -> (El, RwSignal<String>) {
+    let key = TASK_NOTE.of(page.read(|model| model.run_heading().map_or("", |it| it.id)));
+    let stored = storage::setting(&key).unwrap_or_default();
+    let input = el("input").attrs(&[("type", "text"), ("autocomplete", "off"), ("value", &stored)]);
+    let typed = RwSignal::new(stored);
+    let keep = move |event: Event| {
+        let text = event_target_value(&event);
+        storage::set_setting(&key, &text);
+        typed.set(text);
+    };
+    let label = el("label").class("field stacked").child(el("span").text(say!("task-form.note")));
+    (label.child(input.on("input", keep)), typed)
 }
 
 fn kind_box(chosen: RwSignal<Draft>, kind: FaultKind) -> El {
@@ -81,9 +123,10 @@ fn kind_box(chosen: RwSignal<Draft>, kind: FaultKind) -> El {
 }
 
 /// Builds the link and the buttons for a valid task. `id` is `None` if the task needs a file.
-fn ways_to_assign(page: Page, chosen: RwSignal<Draft>, id: Option<String>) -> Vec<El> {
+fn ways_to_assign(page: Page, chosen: RwSignal<Draft>, id: Option<String>, note: String) -> Vec<El> {
+    let question =
+        if note.is_empty() { page.read(|model| situation::title(model).to_owned()) } else { note.clone() };
     let save = button("", move || {
-        let question = page.read(|model| situation::title(model).to_owned());
         chosen.with_untracked(|it| {
             dom::download(&it.task.file_name(), "text/markdown", &it.task.lesson_text(&question));
         });
@@ -92,10 +135,11 @@ fn ways_to_assign(page: Page, chosen: RwSignal<Draft>, id: Option<String>) -> Ve
     let Some(id) = id else {
         return vec![el("p").text(say!("task-form.no-link")), el("div").class("row").child(save)];
     };
-    let (link, status) = (address::full_url(&format!("#{id}")), el("span").attr("role", "status"));
+    let link = address::base() + &note::link(&window().location().search().unwrap_or_default(), &id, &note);
+    let status = el("span").attr("role", "status");
     let says = status.clone();
     let add = button("", move || {
-        made::add(&id);
+        made::add_task(&id, &note);
         let teach = el("a").attr("href", &Route::Teach(TeachRoute::Plan).to_fragment());
         let _ = says
             .clone()

@@ -2,7 +2,7 @@
 //! request takes effect.
 
 use js_sys::Promise;
-use lightcone_app::route::{Form, Route, RuleMode};
+use lightcone_app::route::{Form, Route};
 use lightcone_app::shell::Screen;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
@@ -52,7 +52,7 @@ const ANY_SCENE_IN_LAB: &[SplitPoint] = &[SplitPoint::Lessons, SplitPoint::Lab];
 /// named here can do without the lessons' code, which has every scene.
 pub(crate) fn split_points(route: &Route) -> &'static [SplitPoint] {
     match route {
-        Route::Protocol(route) if route.rule != RuleMode::Closed => &[SplitPoint::Panels],
+        Route::Protocol(route) if route.needs_rules() => &[SplitPoint::Panels],
         Route::Protocol(_) | Route::Debris { .. } => LAB,
         // The dialog waits for its own code.
         Route::Exercise(..) => &[],

@@ -26,7 +26,7 @@ pub(crate) fn store(text: &str) {
 fn keep_tasks() {
     for entry in draft().entries {
         if task_link::is_task(entry.id) && !task_link::BUILT_IN.contains(&entry.id) {
-            storage::set_setting(&OWN_TASK.of(entry.id), "yes");
+            storage::set_setting(&OWN_TASK.of(entry.id), ["yes\n", &entry.note].concat().trim_end());
         }
     }
 }
@@ -38,6 +38,22 @@ pub(crate) fn tasks() -> Vec<String> {
     let mut ids = storage::names(&OWN_TASK);
     ids.order();
     ids
+}
+
+/// Returns the note with which the task `id` was last in the draft, or an empty string.
+pub(crate) fn task_note(id: &str) -> String {
+    let stored = storage::setting(&OWN_TASK.of(id)).unwrap_or_default();
+    stored.split_once('\n').unwrap_or_default().1.to_owned()
+}
+
+/// Like [`add`], for a Lab task. The `note` replaces any earlier one.
+pub(crate) fn add_task(id: &str, note: &str) {
+    add(id);
+    let mut list = draft();
+    if let Some(entry) = list.entries.iter_mut().find(|entry| entry.id == id) {
+        note.clone_into(&mut entry.note);
+    }
+    store(&list.write());
 }
 
 /// Removes a task from [`tasks`]. It must have left the draft.

@@ -2,12 +2,17 @@
 
 use lightcone_app::hand_in::derived_lessons;
 use lightcone_app::next::course_link;
+use lightcone_app::task_link::smaller::Smaller;
 use lightcone_app::{lesson_file, protocol_task, task_link};
 use lightcone_course::lesson::syllabus;
 use lightcone_course::protocols;
 
 use super::Tap::{self, Clock, Command, Dot, Message};
 use super::{is_solved, opened_task, perform, solution};
+
+fn oldest_task(protocol: &str) -> &'static str {
+    task_link::BUILT_IN.into_iter().rfind(|id| id.starts_with(&format!("task-{protocol}-"))).expect("a task")
+}
 
 #[test]
 fn every_task_is_unsolved_until_the_last_tap_of_a_solution_that_needs_its_whole_target() {
@@ -53,7 +58,7 @@ fn obvious_taps_that_only_break_the_property_do_not_solve_a_task() {
         ("causal-broadcast", &[Dot("Crash", ("Vega", "<point", 0))]),
     ];
     for (protocol, taps) in shortcuts {
-        let mut model = opened_task(task_link::built_in_id(protocol).expect("a task"));
+        let mut model = opened_task(oldest_task(protocol));
         perform(&mut model, taps);
         assert!(!is_solved(&model), "{protocol}");
     }
@@ -78,7 +83,7 @@ fn verdict_names_the_further_condition_that_a_run_misses() {
         ("causal-broadcast", &[], "Vega delivers"),
     ];
     for (protocol, taps, expected) in runs {
-        let mut model = opened_task(task_link::built_in_id(protocol).expect("a task"));
+        let mut model = opened_task(oldest_task(protocol));
         perform(&mut model, taps);
         let verdict = protocol_task::attempt(&model).expect("a task").verdict;
         assert!(verdict.starts_with(expected), "{protocol}: {verdict}");
@@ -88,7 +93,7 @@ fn verdict_names_the_further_condition_that_a_run_misses() {
 #[test]
 fn instruction_points_only_to_where_the_allowed_faults_are() {
     for (protocol, expected) in [("paxos", [true, false]), ("raft", [false, true]), ("crdt", [true, true])] {
-        let model = opened_task(task_link::built_in_id(protocol).expect("a task"));
+        let model = opened_task(oldest_task(protocol));
         let says = protocol_task::instruction(&model).expect("a task");
         assert_eq!(["message", "dot"].map(|it| says.contains(it)), expected, "{protocol}: {says}");
     }
@@ -129,5 +134,17 @@ fn lease_task_is_solved_by_resuming_after_the_read_as_its_hint_says() {
         assert!(
             protocol_task::brief(&model).expect("a task").hints[0].contains("after the new one has read")
         );
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn search_solves_no_offered_task_below_its_target() {
+    for id in protocols::headings().iter().filter_map(|it| task_link::built_in_id(it.id)) {
+        let task = (**protocol_task::current(&opened_task(id)).expect("a task")).clone();
+        // The search begins with every single action, and these tasks have fewer than that.
+        let Some(mut search) = Smaller::new(task, 3_000) else { continue };
+        while search.advance() {}
+        assert_eq!(search.found(), None, "{id}");
     }
 }

@@ -43,8 +43,9 @@ fn student_solves_a_task_that_was_set_from_the_teachers_run() {
     assert_eq!((draft.task.goal().as_str(), draft.task.target), ("Violate Linearizability", 3));
     assert_eq!(draft.task.kinds, [FaultKind::Lose]);
     let mut student = opened_task(&draft.task.id().expect("an ID"));
-    assert!(protocol::is_unchanged(&student) && !is_solved(&student));
-    perform(&mut student, BACKWARDS);
+    assert!(!is_solved(&student));
+    // The teacher's command is given.
+    perform(&mut student, &[BACKWARDS[0], BACKWARDS[1], BACKWARDS[4]]);
     assert!(is_solved(&student));
 }
 
@@ -73,8 +74,14 @@ fn run_that_cannot_be_a_task_gets_a_reason() {
     let why = |model: &Model| draft::of_run(model).unwrap_err();
     assert!(why(&lab("raft", &[])).starts_with("No property fails"));
     assert!(why(&in_scenario("crdt", "partition")).starts_with("No property fails"));
-    assert!(why(&in_scenario("snapshot", "fixed-time")).contains("Conservation fails without any fault"));
-    assert!(why(&in_scenario("paxos", "promises-ignored")).contains("action that students cannot take"));
+    assert!(
+        why(&in_scenario("snapshot", "fixed-time"))
+            .contains("Conservation fails in the prepared run without any")
+    );
+    assert!(
+        why(&in_scenario("paxos", "promises-ignored"))
+            .contains("Agreement fails in the prepared run without any")
+    );
     let mut switched = lab("request-retry", &[]);
     fit::flip(&mut switched, "reliable", false);
     assert!(why(&switched).contains("uses a switch"));
@@ -95,6 +102,15 @@ fn restoring_task_carries_its_faults_but_not_the_setting_that_solves_it() {
     student.dispatch(Msg::Dial("thruster.remedy".to_owned(), keys.settings().dials["thruster.remedy"]));
     student.dispatch(Msg::ToEnd);
     assert!(is_solved(&student), "{:?}", protocol_task::attempt(&student));
+}
+
+#[test]
+fn unlocked_task_does_not_offer_the_number_of_acceptors() {
+    let mut model = in_scenario("paxos", "duel");
+    model.dispatch(Msg::Dial("latency.jitter".to_owned(), 300_000_000));
+    model.dispatch(Msg::ToEnd);
+    let text = first_draft(&model).task.lesson_text("");
+    assert!(text.contains("\ncontrols: latency.jitter\n"), "{text}");
 }
 
 #[test]

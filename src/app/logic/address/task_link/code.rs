@@ -1,6 +1,6 @@
 //! Converts between a teacher's task and its ID, `task-PROTOCOL-CODE`.
 //!
-//! `CODE` is the digit [`FORMAT`], then these bytes in base 32, and then a checksum of the whole ID:
+//! `CODE` is the digit of its format, then these bytes in base 32, and then a checksum of the whole ID:
 //!
 //! | Bytes | Contents |
 //! |---|---|
@@ -11,6 +11,11 @@
 //! | 2 | The property's [`tag`]. |
 //! | 2 each | The tags of the settings. |
 //! | The rest | The given actions, if any. |
+//!
+//! Format 1 holds only the choices that the protocol lists, and is used whenever they suffice. Format 2 has no tags
+//! of that kind. Its last part holds a list of any [`settings`], and then the given actions.
+
+pub(super) mod settings;
 
 use std::sync::Arc;
 
@@ -24,14 +29,15 @@ use lightcone_words::say;
 
 use super::{PREFIX, TaskSpec};
 
-const FORMAT: char = '1';
+const LISTED_SETTINGS: char = '1';
+const ANY_SETTINGS: char = '2';
 /// Crockford's digits, which omit the letters that are easily misread.
 const DIGITS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 const BASE_32: Encoding = new_encoding! {
     symbols: "0123456789abcdefghjkmnpqrstvwxyz",
     bit_order: LeastSignificantFirst,
 };
-const CHECKSUM_LENGTH: usize = 6;
+pub(super) const CHECKSUM_LENGTH: usize = 6;
 /// The maximum length of an ID, safely below the limits of a hand-in (250) and of a SCORM objective (255).
 const MAX_LENGTH: usize = 200;
 const OBJECTIVES: [Objective; 3] = [Objective::Violate, Objective::Block, Objective::Restore];
@@ -70,22 +76,32 @@ pub(super) fn choices(protocol: &Protocol) -> Vec<String> {
     all
 }
 
-/// Returns the ID of `task`, or `None` if it has too many given actions, or a setting that the protocol does not list.
-pub(super) fn write(task: &TaskSpec) -> Option<String> {
+/// Returns whether format 1 can hold the settings of `task`.
+pub(super) fn has_listed_settings(task: &TaskSpec) -> bool {
     let choices = choices(&task.protocol);
-    if !task.settings.iter().all(|setting| choices.contains(setting)) {
-        return None;
-    }
+    task.settings.iter().all(|setting| choices.contains(setting))
+}
+
+/// Returns the ID of `task`, or `None` if it would be too long.
+pub(super) fn write(task: &TaskSpec) -> Option<String> {
+    let (format, listed, rest) = if has_listed_settings(task) {
+        (LISTED_SETTINGS, &task.settings[..], task.given_bytes())
+    } else {
+        let packed = task.settings.iter().map(|setting| settings::pack(&task.protocol.run.spec, setting));
+        let mut rest = Vec::new();
+        Codec::Compact.encode(&(packed.collect::<Option<Vec<_>>>()?, task.given.actions()), &mut rest);
+        (ANY_SETTINGS, &[][..], rest)
+    };
     let objective = OBJECTIVES.iter().position(|it| *it == task.objective)? as u8;
     let unlocked = if task.is_unlocked { UNLOCKED } else { 0 };
-    let flags = objective | unlocked | ((task.settings.len() as u8) << 3);
+    let flags = objective | unlocked | ((listed.len() as u8) << 3);
     let allowed = (0..).zip(FaultKind::ALL).filter(|(_, kind)| task.kinds.contains(kind));
     let kinds = allowed.fold(0, |bits, (place, _)| bits | (1 << place));
     let mut bytes = vec![u8::try_from(task.version).ok()?, flags, kinds, task.target];
     bytes.extend(tag(task.property.id));
-    bytes.extend(task.settings.iter().flat_map(|setting| tag(setting)));
-    bytes.extend(task.given_bytes());
-    let mut id = format!("{PREFIX}{}-{FORMAT}{}", task.protocol.heading.id, BASE_32.encode(&bytes));
+    bytes.extend(listed.iter().flat_map(|setting| tag(setting)));
+    bytes.extend(rest);
+    let mut id = format!("{PREFIX}{}-{format}{}", task.protocol.heading.id, BASE_32.encode(&bytes));
     id += &checksum(&id);
     (id.len() <= MAX_LENGTH).then_some(id)
 }
@@ -104,25 +120,30 @@ pub(super) fn read(id: &str) -> Result<TaskSpec, String> {
     // The checksum is right, so whatever cannot be read was written by a later release.
     let newer = || say!("set-task.newer").to_owned();
     let name = protocol_of(id).ok_or_else(newer)?;
-    let bytes = code.strip_prefix(FORMAT).and_then(from_digits).ok_or_else(newer)?;
+    let bytes = code.strip_prefix([LISTED_SETTINGS, ANY_SETTINGS]).and_then(from_digits).ok_or_else(newer)?;
     let version = bytes.first().map(|it| u32::from(*it)).filter(|it| *it <= protocols::current_start(name));
     let protocol = protocols::load_start(name, version.ok_or_else(newer)?)?;
-    decode(protocol, &bytes).ok_or_else(newer)
+    decode(protocol, code.starts_with(ANY_SETTINGS), &bytes).ok_or_else(newer)
 }
 
-fn decode(protocol: Arc<Protocol>, bytes: &[u8]) -> Option<TaskSpec> {
+fn decode(protocol: Arc<Protocol>, has_any_settings: bool, bytes: &[u8]) -> Option<TaskSpec> {
     let (&[version, flags, kinds, target, first, second], rest) = bytes.split_first_chunk()?;
-    let (tags, given) = rest.split_at_checked(2 * usize::from(flags >> 3))?;
+    let (tags, rest) = rest.split_at_checked(2 * usize::from(flags >> 3))?;
     let (start, choices) = (&protocol.run.spec, choices(&protocol));
     let properties = protocol.properties(start, &start.start(), false);
     let setting = |wanted: &[u8]| choices.iter().find(|it| tag(it) == wanted).cloned();
-    let given: Vec<Action> = if given.is_empty() { Vec::new() } else { Codec::Compact.decode(given)? };
+    let (packed, given): (Vec<settings::Packed>, Vec<Action>) = match rest {
+        _ if has_any_settings => Codec::Compact.decode(rest)?,
+        [] => (Vec::new(), Vec::new()),
+        _ => (Vec::new(), Codec::Compact.decode(rest)?),
+    };
+    let unpacked = packed.into_iter().map(|it| settings::unpack(start, it));
     let allowed = (0..).zip(FaultKind::ALL).filter(|(place, _)| kinds & (1 << place) != 0);
     Some(TaskSpec {
         version: version.into(),
         property: properties.into_iter().find(|it| tag(it.id) == [first, second])?,
         objective: *OBJECTIVES.get(usize::from(flags & 0b11))?,
-        settings: tags.chunks(2).map(setting).collect::<Option<_>>()?,
+        settings: tags.chunks(2).map(setting).chain(unpacked).collect::<Option<_>>()?,
         is_unlocked: flags & UNLOCKED != 0,
         given: Tape::new(given).ok()?,
         kinds: allowed.map(|(_, kind)| kind).collect(),

@@ -1,5 +1,7 @@
 //! *Set as task*: finds the tasks that the open protocol's run solves, and checks the teacher's changes to them.
 
+mod starts;
+
 use std::sync::Arc;
 
 use lightcone_course::protocols::task::{Breach, FaultKind, Objective, ProtocolTask, Role};
@@ -8,18 +10,15 @@ use lightcone_course::scenes::{RunSpec, Verdict};
 use lightcone_engine::sim::Act;
 use lightcone_words::say;
 
-use super::{TaskSpec, code};
+use super::{TaskSpec, code, struck};
 use crate::Model;
 use crate::logic::lab::address::final_properties;
-use crate::logic::lab::protocol;
+use crate::logic::lab::{protocol, safeguards};
 use crate::logic::lesson::file as lesson_file;
-use crate::state::session::schedule::Schedule;
+use crate::state::session::schedule::by_hand;
 
 /// The greatest target that the form accepts.
 pub const MAX_TARGET: u8 = 99;
-
-/// The number of the run's last actions that are tried as the solution of a restoring task. Each takes a simulation.
-const MAX_UNDONE: usize = 4;
 
 /// A task, and the teacher's run that solves it.
 #[derive(Clone, Debug)]
@@ -29,6 +28,8 @@ pub struct Draft {
     solution: RunSpec,
     /// The kind of each of the solution's faults.
     faults: Vec<FaultKind>,
+    /// Whether the solution has commands that are not given.
+    has_commands: bool,
 }
 
 /// Returns the tasks that the open protocol's run solves, with the violations first.
@@ -45,23 +46,14 @@ pub fn of_run(model: &Model) -> Result<Vec<Draft>, String> {
     }
     let properties = final_properties(open, &run);
     let (mut drafts, mut refusal) = (Vec::new(), None);
-    let mut bare = run.clone();
-    bare.tape = run.tape.prefix(0);
-    for (property, unaided) in properties.iter().zip(final_properties(open, &bare)) {
-        if !is_broken(property) {
-            continue;
-        }
-        let objective = if property.is_blocked { Objective::Block } else { Objective::Violate };
-        let draft = match is_broken(&unaided) && unaided.is_blocked == property.is_blocked {
-            true => Err(say!("set-task.already", name = property.name)),
-            false => Draft::new(task_from(open, &bare, property, objective), &run),
-        };
-        match draft {
+    let unbroken = starts::unbroken(model, &run);
+    for property in properties.iter().filter(|it| is_broken(it)) {
+        match breaking(open, &unbroken, property, &run) {
             Ok(draft) => drafts.push(draft),
             Err(why) => refusal = refusal.or(Some(why)),
         }
     }
-    for (start, is_unlocked) in earlier_runs(model, open, &run) {
+    for (start, is_unlocked) in starts::earlier(model, open, &run) {
         for (property, before) in properties.iter().zip(final_properties(open, &start)) {
             let is_new = drafts.iter().all(|it: &Draft| it.task.property.id != property.id);
             if is_new && is_broken(&before) && property.verdict == Verdict::Holds {
@@ -72,36 +64,54 @@ pub fn of_run(model: &Model) -> Result<Vec<Draft>, String> {
         }
     }
     if drafts.is_empty() {
-        return Err(refusal.unwrap_or_else(|| say!("set-task.nothing").to_owned()));
+        let has_strike = !run.struck().is_empty();
+        let nothing = if has_strike { say!("set-task.nothing-struck") } else { say!("set-task.nothing") };
+        return Err(refusal.unwrap_or_else(|| nothing.to_owned()));
     }
     Ok(drafts)
 }
 
-const fn is_broken(property: &Property) -> bool {
-    matches!(property.verdict, Verdict::Broken(_))
+/// Returns the task of breaking `property` as `run` does, from the first of `starts` that allows it.
+///
+/// # Errors
+/// Fails with the reason why the first start does not.
+fn breaking(
+    open: &Arc<Protocol>,
+    starts: &[RunSpec],
+    property: &Property,
+    run: &RunSpec,
+) -> Result<Draft, String> {
+    let objective = if property.is_blocked { Objective::Block } else { Objective::Violate };
+    let is_same =
+        |it: &Property| is_broken(it) && (it.id, it.is_blocked) == (property.id, property.is_blocked);
+    let mut refusal = None;
+    for start in starts {
+        let draft = match final_properties(open, start).iter().any(is_same) {
+            true if start.tape.actions().is_empty() => Err(needs_no_fault(open, start, property)),
+            true => Err(say!("set-task.already-given", name = property.name)),
+            false => Draft::new(task_from(open, start, property, objective), run),
+        };
+        match draft {
+            Ok(draft) => return Ok(draft),
+            Err(why) => refusal = refusal.or(Some(why)),
+        }
+    }
+    Err(refusal.unwrap_or_default())
 }
 
-/// Returns the runs from which the teacher may have arrived at `run`, each with whether that took a change of settings:
-/// `run` with the protocol's usual settings, and `run` without its last actions.
-fn earlier_runs(model: &Model, open: &Protocol, run: &RunSpec) -> Vec<(RunSpec, bool)> {
-    let (actions, mut runs) = (run.tape.actions(), Vec::new());
-    let mut usual = open.run.spec.clone();
-    usual.seed = run.seed;
-    let is_changed = differences(&usual, run).iter().any(|it| code::choices(open).contains(it));
-    // Actions refer to nodes by index, so they cannot be kept when the number of nodes changes.
-    if is_changed && usual.setup().nodes.len() == run.setup().nodes.len() {
-        let recorded =
-            protocol::with_source(model, |source| Schedule::by_event(source, actions).record(&usual));
-        usual.tape = recorded.map(|it| it.tape).unwrap_or_default();
-        runs.push((usual, true));
+/// Says that `property` fails in `start`, which has no actions, and what the teacher can do about it.
+fn needs_no_fault(open: &Protocol, start: &RunSpec, property: &Property) -> String {
+    let (name, has_strike) = (property.name, !safeguards::struck_in(open, start).is_empty());
+    // Other settings would not be the task that the teacher wants.
+    if has_strike && open.empty_settings().is_some() && !start.dials().is_empty_run() {
+        say!("set-task.already-struck", name)
+    } else {
+        say!("set-task.already", name)
     }
-    let ends = (0..actions.len()).rev().filter(|it| !matches!(actions[*it].act, Act::Idle(_) | Act::Wait(_)));
-    for length in ends.map(|index| index + 1).chain([0]).skip(1).take(MAX_UNDONE) {
-        let mut start = run.clone();
-        start.tape = run.tape.prefix(length);
-        runs.push((start, false));
-    }
-    runs
+}
+
+const fn is_broken(property: &Property) -> bool {
+    matches!(property.verdict, Verdict::Broken(_))
 }
 
 /// Returns the seed and the dials in which `run` differs from `healthy`, each as `NAME = VALUE`. Omits the dials of
@@ -113,7 +123,7 @@ fn differences(healthy: &RunSpec, run: &RunSpec) -> Vec<String> {
         let Ok((owner, dial)) = run.find_dial(name) else { continue };
         let value = after.dial(owner, dial);
         if value != before.dial(owner, dial) && after.assume.get(owner) != Some(&true) {
-            all.push(format!("{name} = {}", dial.write(value)));
+            all.push(code::settings::line(name, dial, value));
         }
     }
     all
@@ -156,6 +166,12 @@ impl Draft {
         let counted = judge.faults(&solution);
         let kind = |role: &Role| if let Role::Fault(kind) = role { Some(*kind) } else { None };
         let faults = Vec::from_iter(counted.roles.iter().filter_map(kind));
+        let is_received = |(index, role): (usize, &Role)| {
+            *role == Role::Fault(FaultKind::Reorder) && by_hand::is_marked(run.tape.actions(), index)
+        };
+        if counted.roles.iter().enumerate().any(is_received) {
+            return Err(say!("set-task.by-hand").to_owned());
+        }
         match counted.breach {
             Some(Breach::Action) => return Err(say!("set-task.action").to_owned()),
             Some(Breach::TooLong) => return Err(say!("set-task.too-long", n = MAX_TARGET)),
@@ -164,7 +180,7 @@ impl Draft {
         }
         task.kinds.retain(|kind| faults.contains(kind));
         task.target = faults.len() as u8;
-        let draft = Self { task, solution, faults };
+        let draft = Self { task, solution, faults, has_commands: counted.roles.contains(&Role::Command) };
         draft.check()?;
         Ok(draft)
     }
@@ -190,14 +206,34 @@ impl Draft {
         Ok(())
     }
 
+    /// Returns the task as it now is, but with the number of the teacher's own faults as its target.
+    pub(super) fn as_solved(&self) -> Option<ProtocolTask> {
+        let mut task = Arc::unwrap_or_clone(parsed(&self.task).ok()?);
+        task.target = self.faults.len();
+        Some(task)
+    }
+
     /// Returns sentences that say what students are given, and how many faults the teacher needed.
     pub fn summary(&self) -> String {
-        let given = match (self.task.is_unlocked, self.task.given.actions().is_empty()) {
-            (true, _) => say!("set-task.given-unlocked"),
-            (false, true) => say!("set-task.given-settings"),
-            (false, false) => say!("set-task.given-actions"),
-        };
-        format!("{given} {}", say!("set-task.own-count", n = self.faults.len()))
+        let given = self.task.given.actions();
+        let mut sentences = vec![match self.task.objective {
+            _ if self.task.is_unlocked => say!("set-task.given-unlocked"),
+            _ if given.is_empty() => say!("set-task.given-settings"),
+            Objective::Restore => say!("set-task.given-actions"),
+            Objective::Violate | Objective::Block => say!("set-task.given-commands"),
+        }];
+        if self.task.objective != Objective::Restore && given.iter().any(|it| matches!(it.act, Act::Crash(_)))
+        {
+            sentences.push(say!("set-task.given-crashes"));
+        }
+        if !self.task.is_unlocked && !struck::by_settings(&self.task.protocol, &self.task.settings).is_empty()
+        {
+            sentences.push(say!("set-task.given-struck"));
+        }
+        if self.has_commands {
+            sentences.push(say!("set-task.find-commands"));
+        }
+        format!("{} {}", sentences.join(" "), say!("set-task.own-count", n = self.faults.len()))
     }
 }
 

@@ -4,12 +4,16 @@ use std::sync::Arc;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use lightcone_course::protocols::rules::Safeguard;
 use lightcone_course::protocols::task::{FaultKind, Objective};
 use lightcone_course::protocols::{Property, Protocol};
 use lightcone_engine::sim::{Codec, Tape};
 use lightcone_words::{say, translate};
 
-use super::{STEP, code};
+use super::{STEP, code, struck};
+
+/// The settings that stay locked in every task. Released links predate them, and must keep their tasks' editions.
+const LOCKED: [&str; 2] = ["two-questions.replicas", "paxos.acceptors"];
 
 /// Everything that a student is told about a task. It holds no solution.
 #[derive(Clone, Debug)]
@@ -37,8 +41,21 @@ impl TaskSpec {
         code::write(self)
     }
 
-    /// Returns the goal in a few words, such as "Violate Linearizability".
+    /// Returns the goal in a few words, such as "Violate Linearizability", with the rules that are struck out.
     pub fn goal(&self) -> String {
+        struck::goal_without(&self.bare_goal(), &struck::by_settings(&self.protocol, &self.settings))
+    }
+
+    /// Returns the struck rules that the lesson names and locks. A task in format 1 has none, because released links
+    /// must keep their lessons.
+    fn stated_rules(&self) -> Vec<&'static Safeguard> {
+        if code::has_listed_settings(self) {
+            return Vec::new();
+        }
+        struck::by_settings(&self.protocol, &self.settings)
+    }
+
+    fn bare_goal(&self) -> String {
         let name = self.property.name;
         match self.objective {
             Objective::Violate => say!("set-task.violate", name),
@@ -54,10 +71,14 @@ impl TaskSpec {
 
     /// Returns the task as a lesson. A `question` that is not empty replaces the step's standard heading.
     pub fn lesson_text(&self, question: &str) -> String {
-        let goal = self.goal();
+        let rules = self.stated_rules();
+        let goal = struck::goal_without(&self.bare_goal(), &rules);
         let title = say!("set-task.lesson-title", protocol = translate(self.protocol.heading.title), goal);
         let heading = if question.is_empty() { goal } else { as_markdown(question) };
-        let text = say!("set-task.property", name = self.property.name, says = self.property.says);
+        let mut text = say!("set-task.property", name = self.property.name, says = self.property.says);
+        if let Some(sentence) = struck::sentence(&rules) {
+            text.extend(["\n\n", &sentence]);
+        }
         lesson(&title, &heading, &text, &self.run_block())
     }
 
@@ -73,8 +94,12 @@ impl TaskSpec {
             lines.push(format!("recorded: {}", URL_SAFE_NO_PAD.encode(self.given_bytes())));
         }
         if self.is_unlocked {
-            let names = Vec::from_iter(self.protocol.settings.iter().map(|it| it.name));
-            lines.push(format!("controls: {}", names.join(", ")));
+            let mut names = Vec::from_iter(self.protocol.settings.iter().map(|it| it.name));
+            let rules = self.stated_rules();
+            names.retain(|name| !LOCKED.contains(name) && !struck::locks(&self.protocol, &rules, name));
+            if !names.is_empty() {
+                lines.push(format!("controls: {}", names.join(", ")));
+            }
         }
         lines.push(format!("shows: {} {verdict}", self.property.id));
         let kinds = Vec::from_iter(self.kinds.iter().map(|kind| kind.id())).join(", ");
@@ -104,7 +129,7 @@ pub(super) fn lesson(title: &str, heading: &str, text: &str, lines: &str) -> Str
 fn as_markdown(text: &str) -> String {
     let mut escaped = String::new();
     for character in text.replace('{', "(").replace('}', ")").chars() {
-        if "\\`*_[]<>&#".contains(character) {
+        if "\\`*_[]<>&#~".contains(character) {
             escaped.push('\\');
         }
         escaped.push(character);

@@ -155,17 +155,12 @@ fn is_offered(goal: &ShownRun, task: &Task, run: &RunSpec) -> bool {
         Act::Assume { fault, .. } => is_control(fault),
         Act::Turn { fault, dial, .. } => is_control(&format!("{fault}.{dial}")),
         Act::Drop(_) | Act::Delay(..) | Act::Duplicate(_) | Act::Deliver(_) | Act::Wait(_) => true,
-        Act::Crash(_)
-        | Act::Restart(_)
-        | Act::Wipe(_)
-        | Act::Pause(_)
-        | Act::Resume(_)
-        | Act::SetClock(..) => true,
+        Act::Crash(_) | Act::Restart(_) | Act::Pause(_) | Act::Resume(_) | Act::SetClock(..) => true,
         Act::Cut { .. } | Act::Heal { .. } | Act::Partition { .. } | Act::Join { .. } => true,
         Act::Order { .. } | Act::Timeout(_) | Act::Idle(_) => true,
         Act::Choose(_) | Act::ChooseTimer(_) | Act::ChooseScript | Act::End => false,
         Act::Plan(_) if action.act.is_treason() => goal.spec.tape.actions().contains(action),
-        Act::CrashAfter(..) | Act::SetSpeed(..) | Act::Only { .. } | Act::Plan(_) => false,
+        Act::Wipe(_) | Act::CrashAfter(..) | Act::SetSpeed(..) | Act::Only { .. } | Act::Plan(_) => false,
     };
     run.scene.id == goal.spec.scene.id
         && (run.program() == goal.spec.program() || solution.program() != goal.spec.program())

@@ -69,12 +69,19 @@ impl NamedCourse {
     }
 }
 
-/// Describes a course by its title and its number of lessons, `n`.
-pub fn course_name(title: &str, n: usize) -> String {
+/// Describes a course by its title and the numbers of lessons and Lab tasks among its `ids`.
+pub fn course_name(title: &str, ids: &[&str]) -> String {
+    let tasks = ids.iter().filter(|id| crate::logic::address::task_link::is_task(id)).count();
+    let counts = [say!("grade.lesson-count", n = ids.len() - tasks), say!("grade.task-count", n = tasks)];
+    let contents = match tasks {
+        0 => counts[0].clone(),
+        _ if tasks == ids.len() => counts[1].clone(),
+        _ => counts.join(", "),
+    };
     if title.is_empty() {
-        say!("grade.untitled", n)
+        say!("grade.untitled", contents)
     } else {
-        say!("grade.titled", title = printable(title), n)
+        say!("grade.titled", title = printable(title), contents)
     }
 }
 

@@ -40,7 +40,7 @@ impl Gradebook {
             // Different tasks can share a title, and the one in the file could be forged.
             Some(id) => say!("assignment.task", task = self.name_lessons(&[id])),
             None if graded.is_built_in => say!("assignment.built-in").to_owned(),
-            None => course_name(&graded.title, graded.lessons.len()),
+            None => course_name(&graded.title, &graded.lessons),
         };
         Some(match (row.module(), self.absent_lessons(row).len()) {
             (Some(report), _) if let added @ 1.. = report.part_score(ADDED).of => {

@@ -112,10 +112,11 @@ impl Gradebook {
         let problems = [
             other_task.map(|(named, own)| say!("grade.other-task", named, own)),
             courses.map(|(named, own)| {
-                let named = course_name(&named.title, named.lessons.len());
+                let ids = Vec::from_iter(named.lessons.iter().map(|(id, _)| id.as_str()));
+                let named = course_name(&named.title, &ids);
                 let own = match own.task().filter(|_| own.title.is_empty()) {
                     Some(task) => say!("assignment.task", task),
-                    None => course_name(&own.title, own.lessons.len()),
+                    None => course_name(&own.title, &own.lessons),
                 };
                 say!("grade.other-course", named, own)
             }),

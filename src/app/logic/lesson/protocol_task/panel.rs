@@ -9,6 +9,7 @@ use lightcone_words::say;
 use super::{current, reason};
 use crate::logic::address::task_link;
 use crate::logic::lab::protocol::{self, edits};
+use crate::logic::lab::safeguards;
 use crate::logic::lesson::plain;
 use crate::state::lab::edit::Edit;
 use crate::state::lab::task::{ActionRow, Attempt, Standing, open};
@@ -37,14 +38,20 @@ pub fn brief(model: &Model) -> Option<Brief> {
     let (task, step) = (current(model)?, model.guide().present()?);
     let name = task.property_name();
     let heading = plain(&step.text.heading);
-    let goal = match task.objective {
-        // Only the author can put further conditions into words, and a built-in task keeps the name that lists give it.
-        _ if !task.facts.is_empty() || task_link::BUILT_IN.contains(&model.lesson_id()) => heading.clone(),
+    let mut struck = safeguards::struck_in(&task.protocol, &task.start);
+    // Restoring such a rule may be the solution.
+    struck.retain(|it| it.setting().is_none_or(|dial| !task.unlocked.contains(&dial)));
+    let bare_goal = match task.objective {
         Objective::Violate => say!("protocol-task.violate", name),
         Objective::Block => say!("protocol-task.block", name),
         Objective::Restore => say!("protocol-task.restore", name),
     };
-    let is_repeated = heading.trim_end_matches('.').eq_ignore_ascii_case(goal.trim_end_matches('.'));
+    // Only the author can put further conditions into words, and a built-in task keeps the name that lists give it.
+    let is_worded = !task.facts.is_empty() || task_link::BUILT_IN.contains(&model.lesson_id());
+    let goal = if is_worded { heading.clone() } else { task_link::goal_without(&bare_goal, &struck) };
+    let is_repeated = [&goal, &bare_goal]
+        .iter()
+        .any(|it| heading.trim_end_matches('.').eq_ignore_ascii_case(it.trim_end_matches('.')));
     let mut rules = allowed(task);
     let commands = task.protocol.commands(&task.start.start());
     if let Some(command) = commands.iter().find(|it| matches!(it.act, Some(Act::Order { .. }))) {
@@ -183,9 +190,12 @@ fn action(model: &Model, end: &Engine, act: &Act, at: TrueTime) -> String {
             say!("edits.isolate", nodes = titles::listed(&Vec::from_iter(group.iter().map(name))))
         }
         Act::Cut { from, to, .. } => say!("protocol-task.cut", from = name(from), to = name(to)),
-        Act::Order { node, what, number: 0 } => say!("protocol-task.command", node = name(node), what),
-        Act::Order { node, what, number } => {
-            say!("protocol-task.command", node = name(node), what = format_args!("{what} {number}"))
+        Act::Order { node, what, number } if let Some(open) = protocol::current(model) => {
+            say!(
+                "protocol-task.command",
+                node = name(node),
+                what = open.command_label(model.name(*node), what, *number)
+            )
         }
         Act::Timeout(node) => say!("protocol-task.timeout", node = name(node)),
         repair => edits::repair_label(model, repair),

@@ -5,7 +5,7 @@ mod unfinished;
 use lightcone_app::lab::protocol::edits::{self, Edit};
 use lightcone_app::lab::settings;
 use lightcone_app::protocol_task::{self, ActionRow, Standing};
-use lightcone_app::screen;
+use lightcone_app::{Model, screen, task_link};
 
 use super::recap::finish::hand_in_button;
 use super::{bar, onward, terms};
@@ -17,6 +17,7 @@ use crate::kit::words::say;
 use crate::kit::{dom, scorm};
 use crate::session::lab::switches;
 use crate::session::page::Page;
+use crate::shell::library;
 
 /// The element ID of the heading above the faults.
 const COUNT_ID: &str = "task-count";
@@ -36,6 +37,7 @@ pub(crate) fn panels(page: Page) -> Vec<El> {
                 .attrs(&[("id", COUNT_ID), ("tabindex", "-1")])
                 .text_by(move || attempt.with(|it| it.count.clone())),
         )
+        .maybe(teachers_note(page))
         .child(standing(page, attempt));
     let prose = move |html: String| (!html.is_empty()).then(|| terms::prose(page, "task-text", html));
     let feedback = Memo::new(move || attempt.with(|it| it.feedback.clone()));
@@ -54,6 +56,13 @@ pub(crate) fn panels(page: Page) -> Vec<El> {
         .maybe(page.is_embedded.then(|| bar::full_page_link(page)));
     let panel = el("section").class("task-panel").attr("aria-label", say!("protocol-task.title"));
     vec![goal, terms::with_tooltip(panel).child(body).shows(navigation(page))]
+}
+
+/// Builds the sentence that the teacher has added to the task, if any.
+fn teachers_note(page: Page) -> Option<El> {
+    let query = window().location().search().unwrap_or_default();
+    let note = task_link::note::find(&query, library::loaded_list().as_deref(), page.read(Model::lesson_id))?;
+    Some(el("p").class("task-note").attr("dir", "auto").text(&note))
 }
 
 /// Builds the verdict on the run and, once the point is earned, the way to hand it in.

@@ -196,7 +196,7 @@ async fn check(mut book: Gradebook, against: Against, show: &dyn Fn(Grading) -> 
     let other = match scope {
         Scope::All => Some((Scope::Unnamed, say!("hand-in.against-named").to_owned())),
         Scope::Unnamed => {
-            Some((Scope::All, say!("hand-in.against-own", course = course_name(title, own.lessons.len()))))
+            Some((Scope::All, say!("hand-in.against-own", course = course_name(title, &own.lessons))))
         }
         Scope::BuiltIn => None,
     };
