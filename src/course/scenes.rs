@@ -43,13 +43,15 @@ mod run_spec;
 pub mod sandbox;
 mod scene;
 pub mod scores;
+pub mod struck;
 
 pub(crate) use catalogue::answer_first::news::read_before_its_cause;
 pub(crate) use catalogue::audit::ALL as TOTAL_STOCK;
+pub(crate) use catalogue::raft::{audit as raft_audit, has_elections_by_hand};
 pub use catalogue::{batch, cascade, circuit, local_and_remote, six_worlds, timeouts};
 pub use catalogue::{debris, shop};
 pub use claim::{Claim, Evidence, Finding, Scope, Verdict};
-pub(crate) use classic::paxos_members;
+pub(crate) use classic::paxos::members as paxos_members;
 pub use dials::{DialOf, Dials};
 pub use legacy::is_legacy;
 pub use legacy::{delivery, real_causes};
@@ -117,7 +119,7 @@ pub static CATALOGUE: &[&Entry] = &[
 
 /// The scenes that no list offers and no lesson can name: the user's drawing, and those that only a protocol runs.
 pub static UNLISTED: &[&Entry] =
-    &[&drawing::ENTRY, &classic::NTP, &classic::GOSSIP, &classic::CRDT, &classic::PAXOS];
+    &[&drawing::ENTRY, &classic::NTP, &classic::GOSSIP, &classic::CRDT, &classic::paxos::ENTRY];
 
 /// All scenes, in teaching order.
 pub static ALL: &[&Scene] = &{

@@ -65,6 +65,10 @@ pub struct Entry {
     pub(crate) liars: fn(Dials<'_>) -> Vec<NodeId>,
     /// Returns the ID of a dial that has no effect, because the values of the other dials override it.
     pub(crate) overridden: fn(Dials<'_>) -> Option<&'static str>,
+    /// Returns the greatest value of one of the scene's dials that the values of the others allow.
+    pub(crate) most: fn(Dials<'_>, &lightcone_engine::sim::Dial) -> i64,
+    /// One of the scene's dials whose choices, except the first, each strike out the safeguard with that ID.
+    pub(crate) strikes: Option<&'static super::DialOf<&'static str>>,
     /// Installs a learner's program or drawing in a run. `None` if the scene takes neither.
     pub(crate) with_program: Option<WithProgram>,
     /// Starts an incremental measurement for the plots that aggregate many runs.
@@ -93,6 +97,8 @@ impl Entry {
             score: None,
             liars: |_| Vec::new(),
             overridden: |_| None,
+            most: |_, dial| dial.most,
+            strikes: None,
             with_program: None,
             measured: None,
         }

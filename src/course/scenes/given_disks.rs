@@ -1,22 +1,186 @@
 //! The dials `start.NODE.FIELD`, which hold what the user has put on a node's disk before the run starts.
+//!
+//! The owner of such a dial is `start.NODE`. Every field's default, 0, stands for an unused disk.
 
-use lightcone_engine::sim::{Dial, Unit};
+use lightcone_engine::sim::{BadSetting, Dial, DialChoice, Unit};
+use lightcone_words::say;
 
-use super::Dials;
+use super::{Dials, RunSpec};
 
-/// The part of the dials' full names before the first dot.
-pub const OWNER: &str = "start";
+const PREFIX: &str = "start.";
 
-pub(super) static DIAL: Dial = Dial::number("field", "", "", Unit::Count, (0, i64::MAX), 0);
+/// The maximum number of entries in a log, which is stored as one decimal digit per entry.
+const MAX_ENTRIES: usize = 18;
+
+/// A Raft server's log.
+pub static LOG: Dial = number("log", say!("disk.log"), i64::MAX);
+/// A Raft server's current term.
+pub static TERM: Dial = number("term", say!("disk.term"), 99);
+/// The server for which a Raft server has voted. The choices' IDs are those of the nodes.
+pub static VOTE: Dial = Dial::choice(
+    "vote",
+    say!("disk.vote"),
+    "",
+    &[
+        NONE,
+        choice("S1", "Vega"),
+        choice("S2", "Lyra"),
+        choice("S3", "Orion"),
+        choice("S4", "Draco"),
+        choice("S5", "Cygnus"),
+    ],
+    "none",
+);
+static PROMISED: Dial = number("promised", say!("disk.promised"), 99);
+/// The ballot that a Paxos acceptor has accepted last.
+pub static ACCEPTED: Dial = number("accepted", say!("disk.accepted"), 99);
+/// The value of that ballot.
+pub static CITY: Dial = Dial::choice(
+    "value",
+    say!("disk.value"),
+    "",
+    &[NONE, choice("Rome", "Rome"), choice("Oslo", "Oslo")],
+    "none",
+);
+static VERSION: Dial = number("version", say!("disk.version"), 999_999);
+static VALUE: Dial = number("value", say!("disk.value"), 99);
+
+const NONE: DialChoice = choice("none", say!("disk.none"));
+
+/// The editable disks of one scene.
+#[derive(Debug)]
+pub struct Disks {
+    scene: &'static str,
+    /// The IDs of the nodes that have such a disk. A run may lack some of them.
+    pub nodes: &'static [&'static str],
+    /// The fields of each disk.
+    pub fields: &'static [&'static Dial],
+}
+
+static ALL: [Disks; 3] = [
+    Disks { scene: "raft", nodes: &["S1", "S2", "S3", "S4", "S5"], fields: &[&LOG, &TERM, &VOTE] },
+    Disks {
+        scene: "paxos",
+        nodes: &["Vega", "Lyra", "Orion", "Draco", "Hydra"],
+        fields: &[&PROMISED, &ACCEPTED, &CITY],
+    },
+    Disks { scene: "two-questions", nodes: &["M1", "M2", "M3", "M4", "M5"], fields: &[&VERSION, &VALUE] },
+];
+
+const fn number(id: &'static str, title: &'static str, most: i64) -> Dial {
+    Dial::number(id, title, "", Unit::Count, (0, most), 0)
+}
+
+const fn choice(id: &'static str, title: &'static str) -> DialChoice {
+    DialChoice { id, title }
+}
+
+/// Returns the editable disks of the scene with the ID `scene`, if it has any.
+pub fn of_scene(scene: &str) -> Option<&'static Disks> {
+    ALL.iter().find(|disks| disks.scene == scene)
+}
+
+/// Returns the full name of the dial for `field` on the disk of the node with the ID `node`.
+pub fn dial_name(node: &str, field: &str) -> String {
+    [PREFIX, node, ".", field].concat()
+}
+
+/// Returns the ID of the node whose disk the dial or owner `name` belongs to, or `None` for any other name.
+pub fn node_of(name: &str) -> Option<&str> {
+    name.strip_prefix(PREFIX)?.split('.').next()
+}
+
+/// Looks up the dial `name`, which begins with `start.`, and returns it with its owner.
+pub(super) fn find<'n>(scene: &str, name: &'n str) -> Result<(&'n str, &'static Dial), BadSetting> {
+    let quoted = format!("{name:?}");
+    let Some(disks) = of_scene(scene) else {
+        return Err(BadSetting(say!("refused.no-disks", name = quoted)));
+    };
+    let (owner, id) = name.rsplit_once('.').unwrap_or_default();
+    match disks.fields.iter().find(|field| field.id == id) {
+        Some(field) if owner.strip_prefix(PREFIX).is_some_and(|node| disks.nodes.contains(&node)) => {
+            Ok((owner, field))
+        }
+        _ => {
+            let fields: Vec<&str> = disks.fields.iter().map(|field| field.id).collect();
+            let (nodes, fields) = (disks.nodes.join(", "), fields.join(", "));
+            Err(BadSetting(say!("refused.no-disk-field", name = quoted, nodes, fields)))
+        }
+    }
+}
+
+/// Parses a value like [`Dial::parse`], but reads a log with [`parse_log`].
+///
+/// # Errors
+/// Fails if `text` is invalid. The message names the dial, the text and the allowed values.
+pub fn parse(dial: &Dial, owner: &str, text: &str) -> Result<i64, BadSetting> {
+    if !std::ptr::eq(dial, &raw const LOG) {
+        return dial.parse(owner, text);
+    }
+    parse_log(text).map_err(|why| BadSetting(say!("refused.log", owner, why)))
+}
+
+/// Parses the terms of a log's entries. They are separated by spaces or commas, or else by nothing at all, because a
+/// phone's number pad has only digits. An empty text and `0` stand for the empty log.
+///
+/// # Errors
+/// Fails with the reason and the remedy, which have no full stop.
+pub fn parse_log(text: &str) -> Result<i64, String> {
+    let is_separator = |it: char| it == ',' || it.is_whitespace();
+    let text = text.trim_matches(is_separator);
+    if text == "0" {
+        return Ok(0);
+    }
+    let (is_separated, mut log) = (text.contains(is_separator), 0);
+    for word in text.split(is_separator) {
+        if is_separated && word.len() > 1 || !word.bytes().all(|digit| matches!(digit, b'1'..=b'9')) {
+            return Err(say!("refused.log-term", word));
+        }
+        for digit in word.bytes() {
+            if log >= 10_i64.pow(MAX_ENTRIES as u32 - 1) {
+                return Err(say!("refused.log-length", most = MAX_ENTRIES));
+            }
+            log = log * 10 + i64::from(digit - b'0');
+        }
+    }
+    Ok(log)
+}
+
+/// Formats a value like [`Dial::write`], but puts spaces between the terms of a log.
+pub fn write(dial: &Dial, value: i64) -> String {
+    if !std::ptr::eq(dial, &raw const LOG) {
+        return dial.write(value);
+    }
+    let mut terms = String::from_iter(value.to_string().chars().flat_map(|term| [term, ' ']));
+    terms.pop();
+    terms
+}
 
 impl Dials<'_> {
     /// Returns the value that the user has given to `field` on the disk of the node with the ID `node`.
     pub(crate) fn given(self, node: &str, field: &str) -> Option<u64> {
-        self.settings.dials.get(&format!("{OWNER}.{node}.{field}")).map(|value| value.unsigned_abs())
+        self.settings.dials.get(&dial_name(node, field)).map(|value| value.unsigned_abs())
     }
 
     /// Returns whether the user has edited any disk.
     pub fn has_given_disks(self) -> bool {
-        self.settings.dials.keys().any(|name| name.split('.').next() == Some(OWNER))
+        self.settings.dials.keys().any(|name| name.starts_with(PREFIX))
+    }
+}
+
+impl RunSpec {
+    /// Removes the disks of the nodes that the run does not have, and the votes for those nodes.
+    pub fn drop_absent_disks(&mut self) {
+        let (nodes, mut settings) = (self.setup().nodes, self.settings().clone());
+        let is_present = |id: &str| nodes.iter().any(|node| node.name == id);
+        for (name, value) in &self.settings().dials {
+            let Some(node) = node_of(name) else { continue };
+            let is_vote = *value != 0 && *name == dial_name(node, VOTE.id);
+            if !is_present(node) || is_vote && !is_present(&VOTE.write(*value)) {
+                settings.dials.remove(name);
+            }
+        }
+        // Cannot fail, because the remaining settings were valid before.
+        let _ = self.set(settings);
     }
 }

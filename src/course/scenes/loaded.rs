@@ -34,7 +34,7 @@ pub static OF_GALLERY: &[&Entry] = &[
     &classic::NTP,
     &classic::GOSSIP,
     &classic::CRDT,
-    &classic::PAXOS,
+    &classic::paxos::ENTRY,
     &sandbox::ENTRY,
 ];
 

@@ -112,7 +112,7 @@ const ROUTING: DialOf<Routing> = choices!(
     "direct-first",
 );
 
-const OFF_OR_ON: &[DialChoice] = &[
+pub(super) const OFF_OR_ON: &[DialChoice] = &[
     DialChoice { id: "off", title: say!("dial.protocol.off") },
     DialChoice { id: "on", title: say!("dial.protocol.on") },
 ];

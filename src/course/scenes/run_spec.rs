@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use lightcone_engine::base::Seed;
+use lightcone_engine::base::{Duration, Seed};
 use lightcone_engine::clocks::ClockSpec;
 use lightcone_engine::sim::{Act, BadSetting, Dial, Engine, FaultSetting, ScriptStep, Settings, Setup, Tape};
 use lightcone_faults as faults;
@@ -12,7 +12,7 @@ use lightcone_words::say;
 use super::drawing::Plan;
 use super::sandbox::workload::workload_plan;
 use super::sandbox::{Source, node_count};
-use super::{Dials, Evidence, Finding, Scene, Stage, debris, given_disks, on_board, protocol_dials};
+use super::{Dials, Evidence, Finding, Scene, Stage, debris, given_disks, on_board, protocol_dials, struck};
 
 /// Everything needed to reproduce a run: the scene, seed, settings and recorded interventions.
 #[derive(Clone, Debug)]
@@ -90,6 +90,43 @@ impl RunSpec {
         (super::entry(self.scene.id)?.overridden)(self.dials())
     }
 
+    /// Returns the greatest value of the dial `name` that the other dials allow. For example, a quorum cannot exceed
+    /// the number of replicas.
+    #[doc(hidden)]
+    pub fn most(&self, name: &str) -> i64 {
+        match (self.find_dial(name), super::entry(self.scene.id)) {
+            (Ok((owner, dial)), Some(entry)) if owner == self.scene.id => (entry.most)(self.dials(), dial),
+            _ => i64::MAX,
+        }
+    }
+
+    /// Checks that no dial exceeds its [greatest value](Self::most). Call it once all settings are in place.
+    ///
+    /// # Errors
+    /// Fails with the dial, its value and the limit.
+    #[doc(hidden)]
+    pub fn check_limits(&self) -> Result<(), BadSetting> {
+        for (name, &value) in &self.settings.dials {
+            let most = self.most(name);
+            if value > most {
+                let dial = self.find_dial(name)?.1;
+                let (value, most) = (dial.write(value), dial.write(most));
+                return Err(BadSetting(say!("refused.quorum-size", name, value, most)));
+            }
+        }
+        Ok(())
+    }
+
+    /// Lowers each dial that exceeds its [greatest value](Self::most).
+    #[doc(hidden)]
+    pub fn clamp_dials(&mut self) {
+        let mut dials = self.settings.dials.clone();
+        for (name, value) in &mut dials {
+            *value = self.most(name).min(*value);
+        }
+        self.settings.dials = dials;
+    }
+
     /// Sets dials from `(name, value)` pairs, as in `[("cascade.load", "3")]`. A value is the ID of a choice,
     /// or an integer without a unit. Probabilities are in millionths.
     ///
@@ -98,7 +135,7 @@ impl RunSpec {
     pub fn with_dials(mut self, dials: &[(&str, &str)]) -> Result<Self, BadSetting> {
         for (name, value) in dials {
             let (owner, dial) = self.find_dial(name)?;
-            let value = dial.parse(owner, value)?;
+            let value = given_disks::parse(dial, owner, value)?;
             self.settings.dials.insert((*name).to_owned(), value);
         }
         Ok(self)
@@ -124,13 +161,13 @@ impl RunSpec {
         }
         for (name, value) in &settings.dials {
             let (owner, dial) = self.find_dial(name)?;
-            dial.parse(owner, &value.to_string())?;
+            given_disks::parse(dial, owner, &value.to_string())?;
         }
         self.settings = settings;
         Ok(())
     }
 
-    /// Looks up a dial by its full name, `owner.dial`. Returns the owner (a scene or fault ID) and the dial.
+    /// Looks up a dial by its full name, `owner.dial`. Returns the owner (a scene, a fault or a disk) and the dial.
     ///
     /// # Errors
     /// Fails if there is no such dial. The message lists the available dials.
@@ -152,8 +189,11 @@ impl RunSpec {
         if self.scene.id == debris::ID && debris::plan::parse_endpoints(name).is_some() {
             return Ok((owner, &debris::plan::SEND));
         }
-        if owner == given_disks::OWNER {
-            return Ok((owner, &given_disks::DIAL));
+        if given_disks::node_of(name).is_some() {
+            return given_disks::find(self.scene.id, name);
+        }
+        if owner == struck::OWNER {
+            return Ok((owner, struck::FIND.get().map_err(|_| unknown())?(self.scene.id, id)?));
         }
         if name == on_board::NAME {
             return Ok((owner, &on_board::DIAL));
@@ -172,7 +212,7 @@ impl RunSpec {
     /// Builds the engine's initial configuration for this run.
     #[doc(hidden)]
     pub fn setup(&self) -> Setup {
-        let Stage { mut nodes, topology, spawn, mut script, horizon, stay_least, limits } =
+        let Stage { mut nodes, topology, spawn, mut script, horizon, mut stay_least, limits } =
             (self.scene.stage)(self.dials());
         let horizon = horizon.max(self.dials().min_horizon());
         let mut keeps_skews = self.program.is_some();
@@ -180,8 +220,11 @@ impl RunSpec {
             script.cast(entry.cast);
             keeps_skews |= entry.has_skewed_clocks;
         }
+        script.strike(self.struck());
         if self.dials().is_empty_run() {
             script.retain(|step| !matches!(step, ScriptStep::Order(..)));
+            // Time stands still while the user holds the run, so a postponed repair would not happen.
+            stay_least = Duration::ZERO;
         }
         // If clocks are assumed to be accurate, remove the scene's clock errors and adjustments. Skews
         // requested by a learner's program are kept.

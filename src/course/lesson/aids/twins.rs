@@ -56,11 +56,12 @@ impl Twins {
     fn change(&self, run: &mut RunSpec) -> Result<(), BlockError> {
         let (acts, sets): (Vec<_>, Vec<_>) =
             self.with.iter().map(|set| (0, set.as_str())).partition(|(_, set)| acts::is_act(set));
-        let (own, changed) = (run.clone(), settings::run(run, &sets)?);
+        let (own, changed) = (run.clone(), settings::partial_run(run, &sets)?);
         if sets.iter().any(|(_, set)| set.split('=').next().map(str::trim) == Some("seed")) {
             run.seed = changed.seed;
         }
         run.set(own.settings().clone().overlaid(changed.settings())).map_err(|bad| (0, bad.0))?;
+        settings::check_limits(run, &sets)?;
         acts::repeat(&own, run, &acts)
     }
 

@@ -14,7 +14,10 @@ impl Names {
         for (name, value) in &spec.options {
             names.extend(owner(name));
             if names_nodes(spec.kind, name) {
-                names.extend(value.split(',').map(str::trim).filter(|it| !it.is_empty()));
+                // The run may lack a seat or a store whose name ends in `?`.
+                let is_optional =
+                    |node: &str| matches!(name.as_str(), "seats" | "stores") && node.ends_with('?');
+                names.extend(value.split(',').map(str::trim).filter(|it| !it.is_empty() && !is_optional(it)));
             }
         }
         // An instrument may also name a node that a fault adds, such as an attacker.

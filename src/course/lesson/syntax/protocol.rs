@@ -14,7 +14,7 @@ use crate::lesson::Names;
 use crate::lesson::sanitize::{inline, marked};
 use crate::protocols::task::{FaultKind, MAX_ACTIONS, Objective, ProtocolTask};
 use crate::protocols::{self, Protocol, Setting, record_until};
-use crate::scenes::{RunSpec, sandbox};
+use crate::scenes::{RunSpec, given_disks, sandbox};
 
 /// The keys, of which the first three may appear only once.
 const KEYS: [&str; 8] = ["protocol", "faults", "recorded", "shows", "set", "controls", "hint", "solved by"];
@@ -150,6 +150,7 @@ fn setting<'p>(protocol: &'p Protocol, name: &str) -> Result<&'p Setting, String
 fn run(protocol: &Protocol, lines: &[Line<'_>], keys: &[&str]) -> Result<RunSpec, BlockError> {
     let mut run = protocol.run.spec.clone();
     let mut actions: Vec<(usize, String)> = Vec::new();
+    let mut sets = Vec::new();
     for &(place, _, value) in keys.iter().flat_map(|key| lines.iter().filter(move |line| line.1 == *key)) {
         for set in value.split(';').map(str::trim) {
             if let Some(send) = set.strip_prefix("lose ") {
@@ -159,9 +160,11 @@ fn run(protocol: &Protocol, lines: &[Line<'_>], keys: &[&str]) -> Result<RunSpec
                 actions.push((place, command.unwrap_or_else(|| set.to_owned())));
             } else {
                 apply_setting(protocol, set, &mut run).map_err(|why| (place, why))?;
+                sets.push((place, set));
             }
         }
     }
+    settings::check_limits(&run, &sets)?;
     if let Some(&(place, _, text)) = lines.iter().find(|line| line.1 == "recorded") {
         if let Some((place, _)) = actions.first() {
             return Err((
@@ -193,13 +196,20 @@ fn apply_setting(protocol: &Protocol, text: &str, run: &mut RunSpec) -> Result<(
     let mut changed = Settings::default();
     match setting(protocol, name) {
         Ok(own) if own.name != name => {
-            let labels = Vec::from_iter(own.choices.iter().map(|it| candidate(it.1, it.1)));
+            let valid = own.choices.iter().take_while(|it| it.0 <= run.most(own.name));
+            let labels = Vec::from_iter(valid.map(|it| candidate(it.1, it.1)));
             changed.dials.insert(own.name.to_owned(), own.choices[find("choice", value, &labels)?].0);
         }
-        // Only a title has capitals.
-        Err(why) if name.contains(char::is_uppercase) && !value.is_empty() => return Err(why),
+        // Only a title has capitals, apart from the node in the name of a disk's field.
+        Err(why)
+            if name.contains(char::is_uppercase)
+                && given_disks::node_of(name).is_none()
+                && !value.is_empty() =>
+        {
+            return Err(why);
+        }
         _ => {
-            let alone = settings::run(run, &[(0, text)]).map_err(|(_, why)| why)?;
+            let alone = settings::partial_run(run, &[(0, text)]).map_err(|(_, why)| why)?;
             changed.clone_from(alone.settings());
             if name == "seed" {
                 run.seed = alone.seed;

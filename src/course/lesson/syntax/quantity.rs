@@ -3,6 +3,8 @@
 use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{Dial, Unit};
 
+use crate::scenes::given_disks;
+
 const FORMER_TITLES: &str = include_str!("former_titles.txt");
 
 /// Parses a value for `dial`, such as `4 ms`, `7 %`, `1.5` or the name of a choice.
@@ -19,7 +21,8 @@ pub(in crate::lesson) fn parse_dial_value(dial: &Dial, owner: &str, text: &str) 
     let text = renamed_choice(dial, owner, text).unwrap_or(text);
     let number = scaled.map_or_else(|| text.to_owned(), |value| value.to_string());
     // An error must quote what the user wrote, not the converted number.
-    dial.parse(owner, &number).map_err(|bad| bad.0.replacen(&format!("{number:?}"), &format!("{text:?}"), 1))
+    given_disks::parse(dial, owner, &number)
+        .map_err(|bad| bad.0.replacen(&format!("{number:?}"), &format!("{text:?}"), 1))
 }
 
 /// Returns the ID of the choice of `dial` that was once titled `title`, as it may be in a teacher's lesson.

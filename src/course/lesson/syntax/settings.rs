@@ -9,7 +9,7 @@ use super::block::BlockError;
 use super::quantity::parse_dial_value;
 use super::suggestions::{self, Candidate};
 use crate::scenes::board::Board;
-use crate::scenes::{self, RunSpec, Scene};
+use crate::scenes::{self, RunSpec, Scene, given_disks};
 
 pub(in crate::lesson) fn named_scene(id: &str) -> Result<&'static Scene, String> {
     scenes::find(id).ok_or_else(|| {
@@ -44,7 +44,7 @@ pub(in crate::lesson) fn run_of_readable(
     sets: &mut Vec<(usize, &str)>,
     bad: &mut Vec<BlockError>,
 ) -> RunSpec {
-    sets.retain(|set| acts::is_act(set.1) || run(own, &[*set]).map_err(|it| bad.push(it)).is_ok());
+    sets.retain(|set| acts::is_act(set.1) || partial_run(own, &[*set]).map_err(|it| bad.push(it)).is_ok());
     // An intervention may depend on the others, so they are validated together.
     while !sets.is_empty() {
         match run(own, sets) {
@@ -63,6 +63,22 @@ pub(in crate::lesson) fn run_of_readable(
 /// Builds a new run of the same scene as the run `own`. Each entry of `sets` is a line offset and either a
 /// setting, such as `seed = 7`, or an intervention (see [`acts`]).
 pub(crate) fn run(own: &RunSpec, sets: &[(usize, &str)]) -> Result<RunSpec, BlockError> {
+    let run = partial_run(own, sets)?;
+    check_limits(&run, sets)?;
+    Ok(run)
+}
+
+/// Applies [`RunSpec::check_limits`], and reports its error at the entry of `sets` that has the dial.
+pub(in crate::lesson) fn check_limits(run: &RunSpec, sets: &[(usize, &str)]) -> Result<(), BlockError> {
+    run.check_limits().map_err(|BadSetting(why)| {
+        let is_named =
+            |set: &&(usize, &str)| set.1.split_once('=').is_some_and(|it| why.contains(it.0.trim()));
+        (sets.iter().rfind(is_named).or(sets.last()).map_or(0, |set| set.0), why)
+    })
+}
+
+/// Builds a run like [`run`], but does not compare the settings with each other, because more may follow.
+pub(in crate::lesson) fn partial_run(own: &RunSpec, sets: &[(usize, &str)]) -> Result<RunSpec, BlockError> {
     let (mut settings, mut seed) = (Settings::default(), None);
     let mut done = Vec::new();
     for &(place, set) in sets {
@@ -153,6 +169,9 @@ fn known_dials(run: &RunSpec) -> Vec<Candidate> {
 
 pub(in crate::lesson) fn find_dial(run: &RunSpec, name: &str) -> Result<&'static Dial, String> {
     run.find_dial(name).map(|it| it.1).map_err(|bad| {
+        if given_disks::node_of(name).or(scenes::struck::safeguard_of(name)).is_some() {
+            return bad.0;
+        }
         suggestions::guess(name, &known_dials(run))
             .map_or(bad.0, |guess| format!("there is no setting {name:?}; {guess}"))
     })
