@@ -8,9 +8,10 @@ pub mod predict;
 
 use std::sync::Arc;
 
-use lightcone_course::protocols::rules::{self, Rules};
+use lightcone_course::protocols::rules::{self, Handler, Role, Rules};
 pub use lightcone_course::protocols::rules::{Outcome, ShownLine};
 use lightcone_engine::base::EventId;
+use lightcone_engine::sim::{Act, EventKind};
 
 pub use self::choices::Choice;
 pub use self::explanation::{Explanation, StateChange};
@@ -23,6 +24,19 @@ pub fn of(model: &Model) -> Option<&'static Rules> {
     rules::of(protocol::current(model)?.heading.id).ok()
 }
 
+/// Returns the handlers that *All rules* lists for `role`. A deliberate mistake is a rare flag that a command of the
+/// same name sets. A handler whose first line names one appears only in a run that has the command.
+pub fn listed(model: &Model, role: &'static Role) -> Vec<&'static Handler> {
+    let mut handlers = Vec::from_iter(&role.handlers);
+    for mistake in role.state.iter().filter(|it| it.is_rare && role.handler(it.name).is_some()) {
+        let mut actions = model.engine().tape().actions().iter();
+        if !actions.any(|it| matches!(&it.act, Act::Order { what, .. } if what == mistake.name)) {
+            handlers.retain(|it| !it.lines[0].text.contains(mistake.name));
+        }
+    }
+    handlers
+}
+
 /// Explains an event of the open protocol's whole run, which may lie beyond the current position.
 pub fn explain(model: &Model, event: EventId) -> Option<Explanation> {
     let mut step = (super::loaded::EXPLAINER.get().ok()?.explain)(model, event)?;
@@ -32,6 +46,17 @@ pub fn explain(model: &Model, event: EventId) -> Option<Explanation> {
         step.sentence = format!("{} {}", step.sentence, landmark.caption);
     }
     Some(step)
+}
+
+/// Says what a node does on the command that `event` records, such as "becomes careless". The event's own label is only
+/// the command's name. Returns `None` for any other event.
+pub(crate) fn command(model: &Model, event: EventId) -> Option<String> {
+    let trace = model.trace();
+    if trace.kind(event) != EventKind::Local || trace.turn_first(trace.turn_of(event)) != event {
+        return None;
+    }
+    let step = (super::loaded::EXPLAINER.get().ok()?.explain)(model, event)?;
+    Some(step.title.strip_prefix(trace.shown_name(step.node))?.strip_prefix(' ')?.to_owned())
 }
 
 /// Returns the record of the open protocol's whole run, which is made once for each change of the run.

@@ -3,6 +3,7 @@
 pub(super) mod code;
 pub(crate) mod content;
 pub(super) mod state;
+mod strike;
 
 use lightcone_app::Model;
 use lightcone_app::lab::rules::panel;

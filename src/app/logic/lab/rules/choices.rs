@@ -1,7 +1,7 @@
 //! The choices with which *Predict* offers a step, and the further values that decide between them.
 
 use lightcone_course::protocols::rules::{self, Path, Role, ShownLine};
-use lightcone_engine::sim::HandlerRecord;
+use lightcone_engine::sim::{HandlerRecord, RESTART_WITHOUT_DISK};
 use lightcone_words::translate;
 
 use super::{Explanation, Replay};
@@ -24,8 +24,10 @@ impl Replay {
         let call = &self.calls[index];
         let previous = self.calls[..index].iter().rfind(|it| it.node == call.node);
         let (Some(previous), Some(answer)) = (previous, path.answer()) else { return };
-        // After a crash within a handler, the state that is shown may differ from that on disk.
-        if call.is_cut_short || previous.is_cut_short {
+        // After a crash within a handler, or the loss of the disk, the state that is shown may differ from that on disk.
+        let mut events = self.trace.events_from(call.events.start).take(call.events.len());
+        let is_wiped = events.any(|event| self.trace.label_word(event) == RESTART_WITHOUT_DISK);
+        if call.is_cut_short || previous.is_cut_short || is_wiped {
             return;
         }
         for &name in &path.handler.given {
@@ -48,7 +50,8 @@ impl Replay {
         for (index, line) in path.handler.lines.iter().enumerate() {
             let is_right = index == answer;
             if let Some(text) = line.choice
-                && (is_right || line.is_possible(&self.run) == Ok(true))
+                && (is_right
+                    || line.is_possible(&self.run) == Ok(true) && !lines[index].line.is_never_taken())
             {
                 if !is_right && path.is_also_right(lines, answer, index, is_idle) {
                     return Vec::new();

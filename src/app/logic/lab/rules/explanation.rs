@@ -68,7 +68,8 @@ impl Replay {
         };
         let names = handler.fields().chain([handler.sender().unwrap_or("from")]);
         let fields = names.filter_map(|name| Some((name, input.show(input.get(name)?)))).collect();
-        let mut sentence = path.sentence().unwrap_or_else(|| say!("caption.sentence", what = title));
+        let mut sentence =
+            Path::sentence_of(&paths).unwrap_or_else(|| say!("caption.sentence", what = title));
         if call.is_cut_short {
             sentence = say!("rules.cut-short", node);
         }

@@ -3,44 +3,46 @@
 use lightcone_app::lab::rules::{Outcome, ShownLine};
 use lightcone_course::protocols::rules::{Line, LineKind};
 
+use super::strike;
 use crate::kit::dom;
 use crate::kit::el::{El, el};
 use crate::kit::words::say;
+use crate::session::page::Page;
 
 /// The greatest number of lines with which a handler still includes the procedures that it called.
 const MAX_INLINE: usize = 8;
 
 /// Builds pseudocode without any marks or values, and without the procedures that it calls.
-pub(crate) fn plain_lines(lines: &[&'static Line]) -> El {
+pub(crate) fn plain_lines(page: Page, lines: &[&'static Line]) -> El {
     let own = lines.iter().filter(|line| line.call_depth == 0);
-    el("ol").class("rule-code").children(own.map(|line| with_text(el("li"), line, line.depth)))
+    el("ol").class("rule-code").children(own.map(|line| with_text(page, el("li"), line, line.depth)))
 }
 
 /// Builds a handler as a step ran it, and a separate list for its procedures if they do not fit in it. `deciding` is
 /// the index of the line that refutes a prediction, if any.
-pub(super) fn taken_lines(lines: &[ShownLine], deciding: Option<usize>) -> (El, Option<El>) {
+pub(super) fn taken_lines(page: Page, lines: &[ShownLine], deciding: Option<usize>) -> (El, Option<El>) {
     let is_shown = |it: &ShownLine| it.line.call_depth == 0 || it.outcome != Outcome::Skipped;
     let is_inline = lines.iter().filter(|it| is_shown(it) && it.line.depth > 0).count() < MAX_INLINE;
     let (mut own, mut called) = (Vec::new(), Vec::new());
     for (index, shown) in lines.iter().enumerate().filter(|it| is_shown(it.1)) {
         let (&Line { depth, call_depth, .. }, is_deciding) = (shown.line, deciding == Some(index));
         if call_depth == 0 {
-            own.push(taken_line(shown, depth, is_deciding));
+            own.push(taken_line(page, shown, depth, is_deciding));
         } else if !is_inline {
-            called.push(taken_line(shown, depth, is_deciding));
+            called.push(taken_line(page, shown, depth, is_deciding));
         } else if depth > 0 {
-            own.push(taken_line(shown, depth + call_depth - 1, is_deciding));
+            own.push(taken_line(page, shown, depth + call_depth - 1, is_deciding));
         }
     }
     let called = (!called.is_empty()).then(|| el("ol").class("rule-code rule-called").children(called));
     (el("ol").class("rule-code").children(own), called)
 }
 
-fn taken_line(shown: &ShownLine, depth: usize, is_deciding: bool) -> El {
+fn taken_line(page: Page, shown: &ShownLine, depth: usize, is_deciding: bool) -> El {
     let (line, test) = (shown.line, shown.test.as_deref());
     let (class, outcome) = match (shown.outcome, test) {
         (Outcome::Taken, _) if line.kind == LineKind::On => {
-            return with_text(el("li").class("is-head"), line, depth);
+            return with_text(page, el("li").class("is-head"), line, depth);
         }
         (Outcome::Taken, Some(test)) => ("is-taken", say!("rule.taken-because", test)),
         (Outcome::Taken, None) => ("is-taken", say!("rule.taken").to_owned()),
@@ -48,7 +50,7 @@ fn taken_line(shown: &ShownLine, depth: usize, is_deciding: bool) -> El {
         (Outcome::Failed, None) => ("is-failed", say!("rule.failed").to_owned()),
         (Outcome::Skipped, _) => ("is-skipped", say!("rule.skipped").to_owned()),
     };
-    let mut item = with_text(el("li").class(class).child(spoken(&outcome)), line, depth);
+    let mut item = with_text(page, el("li").class(class).child(spoken(&outcome)), line, depth);
     if line.text == "else:" {
         item = item.attr("data-bare", "");
     }
@@ -72,14 +74,10 @@ fn result(holds: bool, reason: Option<&str>) -> El {
     el("span").class("rule-test").attr("aria-hidden", "true").text(&text)
 }
 
-/// Indents `item`, and appends the line's text, with its keyword in bold.
-fn with_text(item: El, line: &Line, depth: usize) -> El {
+/// Indents `item`, and appends the line's text.
+fn with_text(page: Page, item: El, line: &Line, depth: usize) -> El {
     dom::set_style(item.raw(), "--depth", &depth.to_string());
-    if line.kind == LineKind::Do {
-        return item.text(line.text);
-    }
-    let (keyword, rest) = line.text.split_at(line.text.find([' ', ':']).unwrap_or(line.text.len()));
-    item.child(el("b").text(keyword)).text(rest)
+    strike::append_text(page, item, line)
 }
 
 /// Builds text that only a screen reader presents, for a fact that the panel shows by colour or a symbol.

@@ -1,6 +1,7 @@
 //! The content of the rule panel: one step's rule, a question about it or all rules, and the controls around them.
 
 use lightcone_app::lab::rules::{self, Explanation, defence, panel, predict};
+use lightcone_app::lab::safeguards;
 use lightcone_app::{Model, Panel};
 use lightcone_course::protocols::rules::{Handler, Role};
 use lightcone_engine::base::EventId;
@@ -46,12 +47,15 @@ impl Subject {
 pub(crate) fn content(page: Page) -> Vec<El> {
     let subject = page.part(move |model| {
         page.has_heartbeats.track();
-        (Subject::of(model), model.revision())
+        let subject = Subject::of(model);
+        // The list keeps its scroll position when a safeguard is struck in it.
+        let revision = (subject != Subject::AllRules).then(|| model.revision());
+        (subject, revision, model.run_heading().map(|it| it.id))
     });
     let lists_all = move || subject.with(|it| it.0 == Subject::AllRules);
     let is_asking = move || subject.with(|it| matches!(it.0, Subject::Question(_)));
     let body = move || {
-        let (subject, _) = subject.get();
+        let (subject, ..) = subject.get();
         untrack(|| body(page, subject))
     };
     let flip_list = |model: &mut Model| panel::list_all(model, !panel::lists_all(model));
@@ -72,7 +76,7 @@ pub(crate) fn content(page: Page) -> Vec<El> {
 fn body(page: Page, subject: Subject) -> Vec<El> {
     let (title, parts) = match subject {
         Subject::Step(event, deciding) => {
-            let (title, mut parts) = step(page.read(|model| rules::explain(model, event?)), deciding);
+            let (title, mut parts) = step(page, page.read(|model| rules::explain(model, event?)), deciding);
             parts.insert(0, feedback(page));
             parts.extend(page.read(|model| defence::of_dot(model, event?)).map(|it| defence_note(&it)));
             (title, parts)
@@ -110,7 +114,7 @@ fn announcement(page: Page) -> El {
 }
 
 /// Returns the title and the body for one step.
-fn step(explanation: Option<Explanation>, deciding: Option<usize>) -> (String, Vec<El>) {
+fn step(page: Page, explanation: Option<Explanation>, deciding: Option<usize>) -> (String, Vec<El>) {
     let note = |text: &str| vec![el("p").class("rule-note").text(text)];
     let Some(step) = explanation else { return (say!("rule.title").to_owned(), note(say!("rule.no-step"))) };
     if step.lines.is_empty() {
@@ -118,7 +122,7 @@ fn step(explanation: Option<Explanation>, deciding: Option<usize>) -> (String, V
     }
     let fields =
         Vec::from_iter(step.fields.iter().map(|(name, value)| format!("{name}\u{a0}=\u{a0}{value}")));
-    let (own, called) = code::taken_lines(&step.lines, deciding);
+    let (own, called) = code::taken_lines(page, &step.lines, deciding);
     let parts = [
         (!fields.is_empty()).then(|| el("p").class("rule-input").text(&fields.join(", "))),
         Some(own),
@@ -129,9 +133,13 @@ fn step(explanation: Option<Explanation>, deciding: Option<usize>) -> (String, V
 }
 
 fn all_rules(page: Page) -> Vec<El> {
-    let handler = |handler: &'static Handler| code::plain_lines(&Vec::from_iter(&handler.lines));
+    let handler = |handler: &'static Handler| code::plain_lines(page, &Vec::from_iter(&handler.lines));
     let role = |role: &'static Role| {
-        std::iter::once(el("h3").text(translate(role.title))).chain(role.handlers.iter().map(handler))
+        let handlers = page.read(|model| rules::listed(model, role));
+        std::iter::once(el("h3").text(translate(role.title))).chain(handlers.into_iter().map(handler))
     };
-    page.read(rules::of).map_or(&[][..], |rules| &rules.roles).iter().flat_map(role).collect()
+    let has_controls = page.read(|model| !model.features().is_task && !safeguards::all(model).is_empty());
+    let hint = has_controls.then(|| el("p").class("rule-hint").text(say!("rule.strike-hint")));
+    let roles = page.read(rules::of).map_or(&[][..], |rules| &rules.roles);
+    hint.into_iter().chain(roles.iter().flat_map(role)).collect()
 }

@@ -1,0 +1,234 @@
+//! The safeguards of the open protocol: striking and restoring them, their reviewed runs, and whether a strike has
+//! caused a failure.
+//!
+//! All of it needs the rules, so code that loads earlier calls only [`may_be_struck`], or goes through [`super::loaded`].
+
+pub(crate) mod of_run;
+
+use lightcone_course::protocols::rules::{self, ReviewedRun, Safeguard};
+use lightcone_course::protocols::{Property, Protocol, Scenario, record_past};
+use lightcone_course::scenes::{RunSpec, Verdict};
+use lightcone_words::{say, translate};
+
+pub use self::of_run::struck_in;
+use super::rules::panel;
+use super::{pin, protocol, scenario, search, settings};
+use crate::state::msg::view::InstrumentMsg;
+use crate::state::session::Change;
+use crate::state::session::schedule::{Schedule, Source};
+use crate::{Model, Selection};
+
+/// A failed property, and the sentence that blames the struck safeguards for it.
+pub type Blame<'p> = (&'p Property, &'static str);
+
+/// What the Lab says above the diagram about the struck safeguards.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Notice {
+    /// The struck safeguards, except those that the protocol starts without.
+    pub struck: Vec<&'static Safeguard>,
+    /// The companion settings that differ from the healthy start, such as "No-op: Off".
+    pub companions: Vec<String>,
+    /// The safeguard whose reviewed run is open, and the translated reason for the rule.
+    pub why: Option<(&'static Safeguard, &'static str)>,
+    /// Whether the run can be pinned against the same actions with the safeguards that it fails without.
+    pub offers_comparison: bool,
+    /// Whether a task forbids changes and reviewed runs.
+    pub is_locked: bool,
+}
+
+/// Returns whether the open protocol's dials have changed, which may have struck a safeguard.
+pub fn may_be_struck(model: &Model) -> bool {
+    let dials = &model.session.spec().settings().dials;
+    model.features().has_rules
+        && protocol::current(model).is_some_and(|it| it.run.spec.settings().dials != *dials)
+        || !model.session.spec().struck().is_empty()
+}
+
+/// Returns the open protocol's safeguards, or none until its rules have loaded.
+pub fn all(model: &Model) -> &'static [Safeguard] {
+    super::rules::of(model).map_or(&[], |rules| &rules.safeguards)
+}
+
+/// Returns the safeguard `id` of the open protocol, and whether it is struck.
+pub fn find(model: &Model, id: &str) -> Option<(&'static Safeguard, bool)> {
+    let safeguard = super::rules::of(model)?.safeguard(id)?;
+    Some((safeguard, safeguard.is_struck(model.session.spec())))
+}
+
+/// Describes the struck safeguards of the open protocol.
+pub fn notice(model: &Model) -> Notice {
+    let (Some(open), run) = (protocol::current(model), model.session.spec()) else {
+        return Notice::default();
+    };
+    let (struck, mut companions) = (struck_in(open, run), Vec::new());
+    for (name, _) in struck.iter().flat_map(|it| &it.companions) {
+        if let Some(text) = settings::describe_change(model, name, &open.run.spec)
+            && !companions.contains(&text)
+        {
+            companions.push(text);
+        }
+    }
+    let why = reviewed(model).map(|(safeguard, run)| (safeguard, translate(run.why)));
+    let offers_comparison = !blamed(model).is_empty() && pin::is_offered(model) && !pin::is_on(model);
+    Notice { struck, companions, why, offers_comparison, is_locked: model.features().is_task }
+}
+
+/// Strikes out or restores `safeguard`, as one undo step. The user's actions stay with their events.
+pub fn set(model: &mut Model, safeguard: &Safeguard, is_struck: bool) {
+    if model.features().is_task {
+        return model.notice(say!("protocol-task.unavailable").to_owned());
+    }
+    if model.program().is_some() {
+        return model.notice(say!("safeguard.former-program").to_owned());
+    }
+    model.finish_rerun();
+    model.undo.close_step();
+    let run = model.spec();
+    let changed = if is_struck { safeguard.strike(&run) } else { safeguard.restore(&run) };
+    let Ok(changed) = changed else { return };
+    let title = translate(safeguard.title);
+    let says = if is_struck { say!("safeguard.struck", title) } else { say!("safeguard.restored", title) };
+    model.rerun(changed.settings().clone(), Change { says, fault: None, dial: None });
+    model.finish_rerun();
+    model.sync_compared_runs();
+}
+
+/// Strikes out or restores the safeguard `id` from the rule panel. The panel stays open, and stays with its step unless
+/// a property now fails.
+pub fn flip(model: &mut Model, id: &str) {
+    let Some((safeguard, is_struck)) = find(model, id) else { return };
+    if !panel::lists_all(model)
+        && let Some(event) = panel::explained(model)
+    {
+        model.view.selection = Selection::Event(event);
+    }
+    set(model, safeguard, !is_struck);
+    if !is_struck && protocol::failure(&protocol::properties(model)).is_some() {
+        model.view.selection = Selection::Nothing;
+    }
+    panel::open(model);
+}
+
+/// Replaces the run with the reviewed run of the safeguard `id`, as one undo step, and plays it up to its first stop.
+pub fn show_why(model: &mut Model, id: &str) {
+    panel::list_all(model, false);
+    // A run that was pinned for another safeguard would hide the stops.
+    model.view.beside.rivals.clear();
+    if let Err(why) = scenario::choose(model, &[rules::SCENARIO_PREFIX, id].concat()) {
+        model.notice(why);
+    }
+}
+
+/// Plays `reviewed` like [`show_why`], although it may not be built in.
+pub fn play(model: &mut Model, reviewed: &ReviewedRun) {
+    scenario::play(model, &reviewed.scenario);
+}
+
+/// Returns the reviewed run that is open, if any, with its safeguard.
+fn reviewed(model: &Model) -> Option<(&'static Safeguard, &'static ReviewedRun)> {
+    if !model.features().has_named_address {
+        return None;
+    }
+    let id = protocol::current(model)?.heading.id;
+    let struck = all(model).iter().filter(|it| it.is_struck(model.session.spec()));
+    let mut runs = struck.filter_map(|it| Some((it, rules::reviewed(id, it.id).ok()?)));
+    runs.find(|(_, it)| model.session.is_run_of(&it.scenario.run))
+}
+
+pub(super) fn reviewed_scenario(model: &Model) -> Option<&'static Scenario> {
+    reviewed(model).map(|(_, run)| &run.scenario)
+}
+
+/// Forgets which events are shown. A reviewed run that opened before the rules had loaded then gets its stops.
+pub fn refresh(model: &mut Model) {
+    if let Some(open) = &mut model.protocol {
+        *open.projection.get_mut() = None;
+    }
+}
+
+/// Returns the safeguards whose absence the open run shows, if it is a reviewed run or one that a search has found.
+fn blamed(model: &Model) -> Vec<&'static Safeguard> {
+    match reviewed(model) {
+        Some((safeguard, _)) => vec![safeguard],
+        None => search::request::report(model).map(|it| it.blamed.clone()).unwrap_or_default(),
+    }
+}
+
+/// Pins the same actions with the rules restored above a reviewed or found run, and shows both to their end.
+pub fn compare(model: &mut Model) {
+    let struck = blamed(model);
+    if struck.is_empty() {
+        return;
+    }
+    let Some(open) = protocol::current(model) else { return };
+    let Some(restored) = restored_run(open, &model.spec(), &struck) else { return };
+    model.update_instrument(InstrumentMsg::Show(None));
+    model.pin(&restored);
+    protocol::show_outcome(model);
+}
+
+/// Returns `run` with the `struck` safeguards restored, and with each action moved with its event.
+pub(super) fn restored_run(protocol: &Protocol, run: &RunSpec, struck: &[&Safeguard]) -> Option<RunSpec> {
+    let mut restored = run.clone();
+    for safeguard in struck {
+        restored = safeguard.restore(&restored).ok()?;
+    }
+    let recording = record_past(run, protocol.end(run));
+    let engine = recording.engine();
+    let source = Source { trace: engine.trace(), hidden: &protocol.run.picture.without, engine };
+    restored.tape = Schedule::by_event(source, run.tape.actions()).record(&restored).tape;
+    Some(restored)
+}
+
+/// Returns the IDs of the properties that hold in `run` with the `struck` safeguards restored. There are none unless
+/// the same actions then do no harm.
+pub fn protected(protocol: &Protocol, run: &RunSpec, struck: &[&Safeguard]) -> Vec<&'static str> {
+    if struck.is_empty() {
+        return Vec::new();
+    }
+    let Some(restored) = restored_run(protocol, run, struck) else { return Vec::new() };
+    let mut properties = protocol.outcome(&restored).properties;
+    properties.retain(|it| !it.is_harmless());
+    if properties.iter().any(|it| it.verdict != Verdict::Holds) {
+        return Vec::new();
+    }
+    properties.iter().map(|it| it.id).collect()
+}
+
+/// Returns the failure among `all` that restoring the `struck` safeguards prevents, and the sentence that says so.
+/// `protected` is the result of [`protected`].
+pub fn blame<'p>(all: &'p [Property], struck: &[&Safeguard], protected: &[&str]) -> Option<Blame<'p>> {
+    let candidates = || all.iter().filter(|it| protected.contains(&it.id));
+    let property =
+        candidates().find(|it| it.is_harmful()).or_else(|| candidates().find(|it| it.is_blocked))?;
+    Some((
+        property,
+        if struck.len() == 1 { say!("safeguard.caused") } else { say!("safeguard.several-caused") },
+    ))
+}
+
+/// Returns the [`blame`] for the open run, whose properties are `all`.
+pub(super) fn cause<'p>(model: &Model, all: &'p [Property]) -> Option<Blame<'p>> {
+    let open = model.protocol.as_ref()?;
+    // A setting's own headlines explain its failures.
+    let mut struck = struck_in(&open.protocol, model.session.spec());
+    struck.retain(|it| it.setting().is_none());
+    if struck.is_empty() {
+        struck.extend(reviewed(model).map(|(safeguard, _)| safeguard));
+    }
+    let mut cached = open.protected.borrow_mut();
+    cached.take_if(|(revision, _)| *revision != model.revision());
+    let find = || (model.revision(), protected(&open.protocol, &model.spec(), &struck));
+    blame(all, &struck, &cached.get_or_insert_with(find).1)
+}
+
+/// Returns the healthy start with the open run's strikes, unless they are only the settings of an ordinary scenario.
+pub(super) fn struck_start(model: &Model) -> Option<RunSpec> {
+    let open = protocol::current(model)?;
+    let struck = match reviewed(model) {
+        Some((safeguard, _)) => vec![safeguard],
+        None if scenario::active(model).is_some() => return None,
+        None => struck_in(open, model.session.spec()),
+    };
+    struck.iter().try_fold(open.run.spec.clone(), |run, it| it.strike(&run).ok())
+}
