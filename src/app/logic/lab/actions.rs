@@ -1,4 +1,4 @@
-//! The Lab's buttons for acting on a run: *Crash*, *Restart*, *Heal* and the open protocol's commands.
+//! The actions on nodes and links that the Lab offers at the displayed time, and the way in which it applies them.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Act, Action, Position};
@@ -8,25 +8,19 @@ use super::undo::{ChangeKind, is_at_end, run_to_end};
 use super::{effect, protocol};
 use crate::logic::lesson::hand_actions::{self, HandButton};
 use crate::logic::lesson::protocol_task;
-use crate::state::session::Session;
+use crate::state::session::{Session, schedule};
 use crate::{Model, Msg};
 
-/// Returns the displayed nodes that can crash now.
-pub fn crashable(model: &Model) -> Vec<NodeId> {
+/// Returns the nodes that have a lane.
+pub fn shown_nodes(model: &Model) -> Vec<NodeId> {
     let lanes = model.view.drawn_lanes();
     let nodes = NodeId::first(model.engine().setup().nodes.len());
-    let shown = nodes.filter(|node| lanes.is_empty() || lanes.contains(node));
-    shown.filter(|node| model.engine().check(&Act::Crash(*node)).is_ok()).collect()
+    nodes.filter(|node| lanes.is_empty() || lanes.contains(node)).collect()
 }
 
 /// Returns the name of `node` in a menu, which says if it leads now.
 pub fn menu_name(model: &Model, node: NodeId) -> String {
     Moment::Now.menu_names(model)(node)
-}
-
-/// Returns the crashed nodes that can restart now.
-pub fn restartable(model: &Model) -> Vec<NodeId> {
-    repairs(model).filter_map(|act| if let Act::Restart(node) = act { Some(node) } else { None }).collect()
 }
 
 /// Returns the actions that reconnect all links.
@@ -35,14 +29,15 @@ pub fn heals(model: &Model) -> Vec<Act> {
 }
 
 fn repairs(model: &Model) -> impl Iterator<Item = Act> {
-    let can_continue = model.features().is_previewed || !is_at_end(model);
-    let is_offered = move |act: &Act| {
-        can_continue
-            && model.engine().check(act).is_ok()
-            && !is_implied(model, act)
-            && protocol_task::allows(model, act)
-    };
-    hand_actions::repairs(model).into_iter().filter(is_offered)
+    hand_actions::repairs(model).into_iter().filter(|act| can_repair(model, act) && !is_implied(model, act))
+}
+
+/// Returns whether a menu may offer `repair` now.
+pub(super) fn can_repair(model: &Model, repair: &Act) -> bool {
+    let can_continue = model.features().is_previewed || model.is_guided() || !is_at_end(model);
+    // Otherwise the repair directly follows the last action, where only the user's own faults are sure to last.
+    let is_own = || model.engine().tape().actions().iter().any(|it| schedule::repairs(repair, &it.act));
+    (can_continue || is_own()) && model.engine().check(repair).is_ok() && protocol_task::allows(model, repair)
 }
 
 /// Returns whether `repair` is for a node that has failed only because the user hit another node of its process.
@@ -59,22 +54,12 @@ fn is_implied(model: &Model, repair: &Act) -> bool {
     applied.rev().find_map(hit).is_some_and(|hit| hit != node)
 }
 
-/// Returns a button for each repair that the open protocol needs now, unless one of its commands does the same.
-pub fn named_repairs(model: &Model) -> Vec<HandButton> {
-    if !model.features().has_dots {
-        return Vec::new();
-    }
-    let commands = model.run_kind().commands(model);
-    let needed = repairs(model).filter(|act| commands.iter().all(|it| it.act.as_ref() != Some(act)));
-    let button = |act| HandButton {
-        text: protocol::edits::repair_label(model, &act),
-        msg: Some(Msg::Act(act)),
-        is_cut: None,
-    };
-    needed.map(button).collect()
+/// Returns each repair that the run needs now, with a label such as "Restart Coordinator".
+pub fn named_repairs(model: &Model) -> Vec<(String, Act)> {
+    repairs(model).map(|act| (protocol::edits::repair_label(model, &act), act)).collect()
 }
 
-/// Returns the buttons for the open protocol's own commands, such as *Write*.
+/// Returns the commands that the open protocol allows in a task, such as *Bob reads*.
 pub fn commands(model: &Model) -> Vec<HandButton> {
     let mut commands = model.run_kind().commands(model);
     commands.retain(|it| it.act.as_ref().is_none_or(|act| protocol_task::allows(model, act)));

@@ -1,4 +1,4 @@
-//! The options of the Lab's *Partition* control.
+//! The options of *Partition…* in a node's menu.
 
 use lightcone_engine::base::{NodeId, Sort};
 use lightcone_engine::sim::Act;

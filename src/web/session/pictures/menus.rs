@@ -13,14 +13,15 @@ use lightcone_app::lab::protocol::edits::When;
 use lightcone_app::{Model, Msg, NetworkMsg, PageMsg, Panel, Selection, message_named, tap_loses};
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::MessageRef;
+use wasm_bindgen::JsCast;
 use web_sys::{DomRect, MouseEvent};
 
+use crate::kit::double_tap::{FirstTap, is_repeat};
 use crate::kit::el::{El, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::{dom, menu};
 use crate::session::page::{Page, gesture};
 
-pub(crate) use edits::Tool;
 pub(crate) use items::{groups, join_name};
 
 /// The item for which a context menu is opened.
@@ -34,8 +35,10 @@ pub(crate) enum Target {
     Event(NodeId, EventId),
     /// The groups with which a node can be cut off.
     Partition(NodeId, When),
-    /// The nodes to which a tool can be applied.
-    Tool(Tool),
+    /// The list of the nodes, from which the user picks one.
+    Nodes,
+    /// The list of the messages in flight to a node.
+    Messages(NodeId),
     /// A node.
     Node(NodeId),
     /// A server of the free cluster, which keeps running while its menu is open.
@@ -71,8 +74,6 @@ pub(crate) struct Menus {
     pub group: RwSignal<Option<BTreeSet<NodeId>>>,
     /// The place at which the partition of `group` begins.
     pub group_begins: StoredValue<When>,
-    /// The tool that waits for a tap, if any.
-    pub tool: RwSignal<Option<Tool>>,
 }
 
 impl Menus {
@@ -85,7 +86,6 @@ impl Menus {
             asked: RwSignal::new(None),
             group: RwSignal::new(None),
             group_begins: StoredValue::new(When::Now),
-            tool: RwSignal::new(None),
         }
     }
 
@@ -112,7 +112,13 @@ impl Menus {
         matches!(self.target.get(), Some((Target::Event(..), ..)))
     }
 
-    /// Installs an effect that closes a dot's menu when the run moves, and effects that put the tool away.
+    /// Returns whether the menu is a node's, or leads to or from one.
+    fn is_of_node(self) -> bool {
+        use Target::{Event, Messages, Node, Nodes, Partition};
+        matches!(self.target.get(), Some((Event(..) | Messages(_) | Node(_) | Nodes | Partition(..), ..)))
+    }
+
+    /// Installs an effect that closes a dot's menu when the run moves.
     fn close_with_run(self) {
         let run = self.page.part(|model| (model.position(), model.is_moving()));
         follow(move || {
@@ -121,15 +127,20 @@ impl Menus {
                 menu::hide(&self.menu.get_value());
             }
         });
-        let shown =
-            self.page.part(|model| model.run_heading().map(|it| (it.id, model.engine().tape().clone())));
-        follow(move || {
-            shown.with(|_| {});
-            self.tool.set(None);
-        });
-        dom::listen(&document(), "keydown", move |event: web_sys::KeyboardEvent| {
-            if event.key() == "Escape" {
-                self.tool.set(None);
+    }
+
+    /// Installs a listener that keeps a double tap from opening a node's menu and choosing from it. A menu that would
+    /// reach past the window's edge is moved, so it can open under the finger.
+    fn ignore_repeated_opening(self) {
+        let opening = FirstTap::new();
+        dom::listen_first(&window(), "click", move |click: MouseEvent| {
+            let target = click.target().and_then(|it| it.dyn_into::<web_sys::Element>().ok());
+            // Safari counts every tap of a finger as a first click.
+            let may_be_repeat = is_repeat(&click) || dom::matches("(any-pointer: coarse)");
+            if !target.is_some_and(|it| matches!(it.closest(".menu.of-node"), Ok(Some(_)))) {
+                opening.note(&click);
+            } else if may_be_repeat && opening.is_repeated_by(&click) {
+                click.stop_immediate_propagation();
             }
         });
     }
@@ -192,8 +203,10 @@ impl Menus {
         let menu = self.menu.get_value();
         let owner = menu.clone();
         self.close_with_run();
+        self.ignore_repeated_opening();
         let menu = menu
             .class_by("is-row", move || self.is_row())
+            .class_by("of-node", move || self.is_of_node())
             .attr_by("aria-label", move || {
                 self.target.get().map(|(target, ..)| items::heading(self, target).name)
             })

@@ -5,7 +5,7 @@ use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, TrueTime, Wal
 use lightcone_engine::sim::{Act, EventKind, MessageRef, MessageState, Trace};
 use lightcone_words::say;
 
-use super::{controls, schedule, with_source};
+use super::{acting, controls, receive, schedule, with_source};
 use crate::logic::lab::clock;
 use crate::logic::lesson::protocol_task;
 pub use crate::state::lab::edit::{Edit, When};
@@ -42,15 +42,13 @@ pub fn of_dot(model: &Model, event: EventId) -> Vec<Offer> {
     let earlier = Vec::from_iter(schedule.interventions.iter().filter(|it| it.turn <= turn));
     let repairs = open_repairs(model, &earlier);
     let process = model.engine().whole_processes(&[node]);
-    let awaits = |repair: fn(NodeId) -> Act| process.iter().any(|it| repairs.contains(&repair(*it)));
-    let is_down = trace.kind(event) == EventKind::Crash || awaits(Act::Restart);
     // A node that a fault adds, such as an attacker, is not the protocol's to fail.
-    let can_fail = !is_down && !model.engine().is_agent(node);
+    let can_fail = !is_down_after(model, event) && !model.engine().is_agent(node);
     let mut offers = Vec::new();
     if can_fail {
         offers.push(here(say!("edits.crash").to_owned(), Act::Crash(node)));
     }
-    if can_fail && !awaits(Act::Resume) {
+    if can_fail && !process.iter().any(|it| repairs.contains(&Act::Resume(*it))) {
         offers.push(here(say!("edits.pause").to_owned(), Act::Pause(node)));
     }
     for repair in repairs {
@@ -62,6 +60,15 @@ pub fn of_dot(model: &Model, event: EventId) -> Vec<Offer> {
         offers.extend(removal.map(|(label, index)| Offer::new(label, Edit::Remove(index))));
     }
     allowed(model, offers)
+}
+
+/// Returns whether the node of `event` is down after that event, and after the actions that directly follow it.
+pub(crate) fn is_down_after(model: &Model, event: EventId) -> bool {
+    let (trace, Some(schedule)) = (model.trace(), schedule(model)) else { return false };
+    let earlier = Vec::from_iter(schedule.interventions.iter().filter(|it| it.turn <= trace.turn_of(event)));
+    let (repairs, process) =
+        (open_repairs(model, &earlier), model.engine().whole_processes(&[trace.node(event)]));
+    trace.kind(event) == EventKind::Crash || process.iter().any(|it| repairs.contains(&Act::Restart(*it)))
 }
 
 /// Omits the offers that the open task forbids.
@@ -78,9 +85,8 @@ fn open_repairs(model: &Model, interventions: &[&Intervention]) -> Vec<Act> {
     let whole = |nodes: &[NodeId]| model.engine().whole_processes(nodes);
     // A repair of any node of a process repairs the whole process.
     let is_same = |one: &Act, other: &Act| match (one, other) {
-        (Act::Restart(one), Act::Restart(other)) | (Act::Resume(one), Act::Resume(other)) => {
-            whole(&[*one]).contains(other)
-        }
+        (Act::Restart(one), Act::Restart(other) | Act::Wipe(other))
+        | (Act::Resume(one), Act::Resume(other)) => whole(&[*one]).contains(other),
         (Act::Join { group: one }, Act::Join { group: other }) => whole(one) == whole(other),
         _ => one == other,
     };
@@ -108,10 +114,14 @@ fn open_repairs(model: &Model, interventions: &[&Intervention]) -> Vec<Act> {
 pub fn repair_label(model: &Model, repair: &Act) -> String {
     match repair {
         Act::Restart(node) => say!("edits.restart", node = model.shown_name(*node)),
+        Act::Wipe(node) => say!("edits.wipe", node = model.shown_name(*node)),
         Act::Resume(node) => say!("edits.resume", node = model.shown_name(*node)),
         Act::Join { group } => {
             let names = Vec::from_iter(group.iter().map(|node| model.shown_name(*node)));
             say!("edits.reconnect", nodes = titles::listed(&names))
+        }
+        Act::Heal { from, to } => {
+            say!("edits.heal-link", from = model.shown_name(*from), to = model.shown_name(*to))
         }
         _ => say!("edits.heal").to_owned(),
     }
@@ -122,7 +132,7 @@ fn removal_label(act: &Act, node: NodeId) -> Option<&'static str> {
     match act {
         Act::Crash(own) if *own == node => Some(say!("edits.remove-crash")),
         Act::Pause(own) if *own == node => Some(say!("edits.remove-pause")),
-        Act::Restart(own) if *own == node => Some(say!("edits.remove-restart")),
+        Act::Restart(own) | Act::Wipe(own) if *own == node => Some(say!("edits.remove-restart")),
         Act::Resume(own) if *own == node => Some(say!("edits.remove-resume")),
         Act::SetClock(own, _) if *own == node => Some(say!("edits.remove-clock")),
         Act::Partition { group, .. } if group.contains(&node) => Some(say!("edits.remove-partition")),
@@ -140,7 +150,9 @@ fn offers_for_message(model: &Model, source: Source<'_>, name: MessageRef) -> Op
     let message = message_named(source.trace, name)?;
     let acts = model.engine().tape().actions().iter().map(|action| &action.act);
     let own = Vec::from_iter(acts.filter(|act| is_on_message(act, name)));
-    let restore = Offer::new(say!("edits.restore"), Edit::Restore(name));
+    let label =
+        if receive::is_only_chosen(model, name) { say!("receive.remove") } else { say!("edits.restore") };
+    let restore = Offer::new(label, Edit::Restore(name));
     if own.contains(&&Act::Drop(name)) {
         return Some(vec![restore]);
     }
@@ -171,6 +183,9 @@ fn offers_for_message(model: &Model, source: Source<'_>, name: MessageRef) -> Op
             Edit::DeliverFirst(name),
         ),
     ];
+    if receive::is_receivable(model, name) {
+        offers.insert(0, Offer::new(say!("receive.now"), Edit::Act(When::Now, Act::Deliver(name))));
+    }
     offers.extend((!own.is_empty()).then_some(restore));
     Some(offers)
 }
@@ -206,7 +221,7 @@ fn rival(source: Source<'_>, name: MessageRef) -> Option<EventId> {
 /// Makes `edit` as one undo step, and plays its consequences.
 pub fn apply(model: &mut Model, edit: &Edit) {
     if let Edit::Act(When::Now, act) = edit {
-        return controls::apply(model, std::slice::from_ref(act));
+        return acting::apply(model, std::slice::from_ref(act));
     }
     model.finish_rerun();
     controls::pause(model);
@@ -235,7 +250,7 @@ pub fn apply(model: &mut Model, edit: &Edit) {
     if matches!(edit, Edit::SetClock(..)) && clock::choices(model).chosen.is_empty() {
         clock::choose(model, "wall".to_owned());
     }
-    controls::replace_actions(model, &schedule, removed_at);
+    acting::replace_actions(model, &schedule, removed_at);
 }
 
 /// Removes the interventions that `is_unwanted` accepts. Returns the earliest one's turn.

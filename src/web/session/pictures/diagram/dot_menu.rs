@@ -1,20 +1,15 @@
-//! Opens the menu of a tapped dot in a protocol, or applies the chosen tool to that dot.
+//! Opens the menu of a tapped dot in a protocol.
 
 use lightcone_app::lab::dots;
-use lightcone_app::lab::protocol::edits::When;
 use lightcone_app::{Model, Selection};
 use lightcone_diagram::Picture;
-use lightcone_diagram::shape::Point;
 use lightcone_engine::base::EventId;
 
 use super::Diagram;
 use crate::kit::dom;
 use crate::kit::el::follow;
 use crate::kit::prelude::*;
-use crate::session::pictures::menus::{Target, Tool};
-
-/// The maximum distance from a dot at which a tap applies a tool to it, in pixels.
-const TOOL_RADIUS: f64 = 28.0;
+use crate::session::pictures::menus::Target;
 
 impl Diagram {
     /// Opens the menu of the selected dot. It lies outside the lanes, so that the cones and all other dots stay
@@ -37,34 +32,6 @@ impl Diagram {
                 dom::when_settled(move || _ = self.stage.try_with_value(|_| self.offer_dot(has_focus)));
             }
         });
-    }
-
-    /// Applies `tool` at the dot nearest to `at`, or now to the node whose name is there. Otherwise the tool is put
-    /// away. A menu that the tool needs opens at the window position `place`.
-    pub(super) fn use_tool_near(self, tool: Tool, at: Point, place: (f64, f64)) {
-        let nearest = |picture: &Picture| {
-            let distances =
-                picture.dots.iter().map(|dot| (picture.frame.turned(dot.at).distance(at), dot.event));
-            distances.filter(|(distance, _)| *distance <= TOOL_RADIUS).min_by(|a, b| a.0.total_cmp(&b.0))
-        };
-        match (self.picture(nearest).flatten(), self.name_at(at)) {
-            (Some((_, event)), _) => self.use_tool_at(tool, event),
-            (None, Some(node)) => self.menus.use_tool(tool, node, When::Now, place),
-            (None, None) => self.menus.tool.set(None),
-        }
-    }
-
-    pub(super) fn use_tool_at(self, tool: Tool, event: EventId) {
-        let node =
-            self.page.read(|model| (event.index() < model.trace().len()).then(|| model.trace().node(event)));
-        if let Some(node) = node {
-            self.menus.use_tool(
-                tool,
-                node,
-                When::Event(event),
-                self.window_position(event).unwrap_or_default(),
-            );
-        }
     }
 
     fn window_position(self, event: EventId) -> Option<(f64, f64)> {

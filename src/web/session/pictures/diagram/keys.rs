@@ -30,11 +30,8 @@ impl Diagram {
         }
     }
 
-    /// Applies the chosen tool to `event`, or else selects it and opens its menu, if it has one.
+    /// Selects `event` and opens its menu, if it has one.
     fn activate(self, event: EventId) {
-        if let Some(tool) = self.menus.tool.get_untracked() {
-            return self.use_tool_at(tool, event);
-        }
         self.select(event);
         self.offer_dot(true);
     }

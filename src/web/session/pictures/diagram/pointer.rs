@@ -255,8 +255,6 @@ impl Pointers {
             if target.is_none_or(|it| it.tag_name() != "BUTTON") {
                 self.diagram.open_node(node, place);
             }
-        } else if let Some(tool) = self.diagram.menus.tool.get_untracked() {
-            self.diagram.use_tool_near(tool, self.point(event), place);
         } else if let Some(node) = self.named_node(event) {
             self.diagram.open_node(node, place);
         } else if self.has_packet_menus() && !event.shift_key() {
@@ -296,7 +294,7 @@ impl Pointers {
     /// Returns whether the tap was consumed. With Shift, a message is only selected.
     fn tap(self, event: &MouseEvent) -> bool {
         let (diagram, page, at) = (self.diagram, self.diagram.page, self.point(event));
-        if diagram.card_at(at).is_some() || diagram.menus.tool.with_untracked(Option::is_some) {
+        if diagram.card_at(at).is_some() {
             return true;
         }
         let Some(Hit::Message(message, copy)) = diagram.hit(at).filter(|_| !event.shift_key()) else {

@@ -3,14 +3,13 @@
 
 use lightcone_app::badge::Badge;
 use lightcone_app::lab::dots;
-use lightcone_app::lab::protocol::edits::When;
 use lightcone_app::subject::Subject;
 use lightcone_app::{Model, Msg, NetworkMsg, Selection, badge_of, protocol_task, tap_loses};
 use lightcone_course::protocols::task::FaultKind;
 use lightcone_diagram::defended::{self, Rejection};
 use lightcone_diagram::shape::Point;
 use lightcone_diagram::{ArrowKind, Axis, Lane, Stage, words};
-use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, Sort};
+use lightcone_engine::base::{Duration, MessageId, NodeId, Sort};
 use lightcone_engine::sim::MessageRef;
 use web_sys::{KeyboardEvent, MouseEvent};
 
@@ -35,8 +34,6 @@ const KEY_STEPS: f64 = 40.0;
 /// drag would otherwise scroll the page.
 const GRIP: f64 = 52.0;
 
-/// The diameter of the ring around a dot, in pixels.
-const RING: f64 = 22.0;
 /// The maximum size of a lane name's button across its lane, in pixels, if time runs rightwards and if it runs
 /// downwards.
 const NAME_BREADTH: (f64, f64) = (44.0, 96.0);
@@ -51,8 +48,6 @@ enum Kind {
     Card(NodeId),
     Arrival(MessageRef),
     Message(MessageRef),
-    /// The ring that invites a tap on a dot while a tool is chosen.
-    Dot(EventId),
 }
 
 #[derive(Clone, PartialEq)]
@@ -91,20 +86,6 @@ fn cards(stage: &Stage) -> impl Iterator<Item = PlacedTarget> {
         let (kind, name) = (Kind::Card(card.view.node), card.view.says());
         PlacedTarget { kind, middle, size, name, badge: None }
     })
-}
-
-fn rings(stage: &Stage) -> Vec<PlacedTarget> {
-    let ring = |dot: &lightcone_diagram::Dot| {
-        let middle = stage.picture.frame.turned(dot.at);
-        PlacedTarget {
-            kind: Kind::Dot(dot.event),
-            middle,
-            size: (RING, RING),
-            name: String::new(),
-            badge: None,
-        }
-    };
-    stage.picture.dots.iter().map(ring).collect()
 }
 
 /// Lays out a button on each message's label or arrow, and a drag handle at each arrival that can be delayed.
@@ -184,13 +165,8 @@ impl Diagram {
         let all = Memo::new(move || {
             self.painted.track();
             let chosen = chosen.get();
-            let has_tool = self.menus.tool.with(Option::is_some);
             let of = |stage: &Stage| {
-                let others = if has_tool {
-                    rings(stage)
-                } else {
-                    self.page.read(|model| messages(stage, model, chosen))
-                };
+                let others = self.page.read(|model| messages(stage, model, chosen));
                 let names = self.page.read(|model| names(stage, model));
                 names.into_iter().chain(cards(stage)).chain(others).collect::<Vec<_>>()
             };
@@ -218,16 +194,7 @@ impl Diagram {
         let hint = el("p").attr("id", "message-keys").text_by(move || keys().to_owned());
         let targets =
             el("div").each(move || all.get(), |it| it.kind, move |row| self.target(row, names, chosen));
-        let tool = self.menus.tool;
-        let prompt = el("p").class("tool-prompt").attr("role", "status");
-        let prompt =
-            prompt.text_by(move || tool.get().map(|tool| tool.hint().to_owned()).unwrap_or_default());
-        el("div")
-            .class("stage-targets")
-            .class_by("has-tool", move || tool.with(Option::is_some))
-            .child(prompt)
-            .child(hint)
-            .child(targets)
+        el("div").class("stage-targets").child(hint).child(targets)
     }
 
     fn target(
@@ -242,7 +209,6 @@ impl Diagram {
                 .attr_by("aria-label", move || Some(row.with(|it| it.name.clone())))
         };
         let target = match row.with_untracked(|it| it.kind) {
-            Kind::Dot(_) => el("span").class("of-dot"),
             Kind::Arrival(_) => el("span")
                 .class("of-arrival")
                 .on("touchmove", move |event: web_sys::Event| self.keep_drag(event)),
@@ -344,9 +310,6 @@ impl Diagram {
     /// selects the node for the inspector. If the lesson step has its own node controls, they handle the tap
     /// instead.
     pub(super) fn open_node(self, node: NodeId, (x, y): (f64, f64)) {
-        if let Some(tool) = self.menus.tool.get_untracked() {
-            return self.menus.use_tool(tool, node, When::Now, (x, y));
-        }
         if self.page.read(Model::is_by_hand) {
             return crate::session::lesson::guided::tap_node(self.page, self.menus, node, (x, y));
         }

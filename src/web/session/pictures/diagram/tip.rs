@@ -32,7 +32,7 @@ impl Diagram {
         // A tooltip would cover the dots that the user is choosing from.
         let is_comparing =
             matches!(self.selected.get(), Selection::Event(_)) && self.page.read(dots::are_shown);
-        if is_comparing || self.menus.tool.with(Option::is_some) {
+        if is_comparing {
             return None;
         }
         // The inspector already shows the selected event in full, and the tooltip would cover that event's

@@ -1,12 +1,13 @@
-//! The menus that change a protocol's run at a dot or a message, and the tools that ask for a dot.
+//! Displays the entries that `app` offers for a node, and for a protocol's dots and messages.
 
+use lightcone_app::lab::node_menu::{self, Choice, Entry};
 use lightcone_app::lab::protocol::edits::{self, Edit, Offer, When};
+use lightcone_app::lab::protocol::receive;
 use lightcone_app::lab::rules::panel;
 use lightcone_app::lab::{actions, partition};
-use lightcone_app::{Model, Selection, protocol_task};
-use lightcone_course::protocols::task::FaultKind;
+use lightcone_app::{Dialog, Msg, Selection, Sight, ViewAs};
 use lightcone_engine::base::{EventId, NodeId};
-use lightcone_engine::sim::{Act, MessageRef};
+use lightcone_engine::sim::MessageRef;
 
 use super::items::select;
 use super::{Menus, Prompt, Target};
@@ -14,51 +15,15 @@ use crate::kit::menu::Item;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// An action that has been chosen under *Add fault*, and that waits for a tap on a dot or a node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Tool {
-    /// Crashes the node.
-    Crash,
-    /// Partitions the network around the node.
-    Partition,
-}
-
-impl Tool {
-    /// Returns the tools that the open task allows, or all if there is none.
-    pub(crate) fn offered(model: &Model) -> Vec<Self> {
-        let all = [(Self::Crash, FaultKind::Crash), (Self::Partition, FaultKind::Partition)];
-        all.into_iter().filter(|(_, kind)| protocol_task::allows_kind(model, *kind)).map(|it| it.0).collect()
-    }
-
-    /// Returns the label of the tool's menu item.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Self::Crash => say!("actions.crash"),
-            Self::Partition => say!("partition.partition"),
-        }
-    }
-
-    /// Returns the sentence that asks for a tap.
-    pub(crate) fn hint(self) -> &'static str {
-        match self {
-            Self::Crash => say!("actions.tap-to-crash"),
-            Self::Partition => say!("actions.tap-to-partition"),
-        }
-    }
-}
-
 impl Menus {
-    /// Applies `tool` to `node`. A partition first asks for its group, in a menu at the given window position.
-    pub(crate) fn use_tool(self, tool: Tool, node: NodeId, when: When, (x, y): (f64, f64)) {
-        self.tool.set(None);
-        match tool {
-            Tool::Crash => self.edit(&Edit::Act(when, Act::Crash(node))),
-            Tool::Partition => self.open(Target::Partition(node, when), x, y),
-        }
+    pub(crate) fn edit(self, edit: &Edit) {
+        self.page.act(|model| node_menu::apply(model, edit));
     }
 
-    pub(crate) fn edit(self, edit: &Edit) {
-        self.page.act(|model| edits::apply(model, edit));
+    /// Opens the menu of `target` in place of the one that has just closed.
+    fn open_next(self, target: Target) {
+        let (x, y) = self.last_position();
+        self.open(target, x, y);
     }
 }
 
@@ -66,25 +31,67 @@ fn item(menus: Menus, Offer { label, edit }: Offer) -> Item {
     Item::when(edit.is_some(), label, move || edit.iter().for_each(|edit| menus.edit(edit)))
 }
 
+fn entry_item(menus: Menus, node: NodeId, when: When, Entry { label, choice }: Entry) -> Item {
+    Item::new(label, move || match &choice {
+        Choice::Edit(edit) => menus.edit(edit),
+        Choice::Receive(message) => menus.page.act(|model| receive::receive(model, *message)),
+        Choice::Messages => menus.open_next(Target::Messages(node)),
+        Choice::EditDisk => menus.page.open(Dialog::Disks(node)),
+        Choice::Partition => menus.open_next(Target::Partition(node, when)),
+        Choice::SetClock => menus.ask(Prompt::Clock(node, when)),
+    })
+}
+
+/// Appends `group` to `items`, after a line if neither is empty.
+fn add_group(items: &mut Vec<Item>, group: Vec<Item>) {
+    if !items.is_empty() && !group.is_empty() {
+        items.push(Item::Line);
+    }
+    items.extend(group);
+}
+
+/// Returns the items that `node` offers at `when`.
+fn offered(menus: Menus, node: NodeId, when: When) -> Vec<Item> {
+    let mut items = Vec::new();
+    for group in menus.page.read(|model| node_menu::entries(model, node, when)) {
+        add_group(&mut items, group.into_iter().map(|entry| entry_item(menus, node, when, entry)).collect());
+    }
+    items
+}
+
+pub(super) fn of_node(menus: Menus, node: NodeId) -> Vec<Item> {
+    let page = menus.page;
+    let mut items = offered(menus, node, When::Now);
+    if items.is_empty() {
+        items.push(Item::when(false, say!("menu.no-action"), || {}));
+    }
+    let mut tools = Vec::new();
+    if page.has_tools.get() {
+        let name = page.read(|model| model.shown_name(node).to_owned());
+        let view = move || page.send(Msg::ViewAs(ViewAs::Node(node, Sight::Saw)));
+        tools.push(Item::new(say!("menu.step-this-node"), move || page.send(Msg::StepNode(node))));
+        tools.push(Item::new(say!("menu.view-as", name), view));
+    }
+    tools.extend(select(menus, Selection::Node(node)));
+    add_group(&mut items, tools);
+    items
+}
+
 pub(super) fn of_dot(menus: Menus, node: NodeId, event: EventId) -> Vec<Item> {
-    let (when, (x, y)) = (When::Event(event), menus.last_position());
-    let offers = menus.page.read(|model| edits::of_dot(model, event));
-    let mut items = Vec::from_iter(offers.into_iter().map(|offer| item(menus, offer)));
-    let is_offered = |kind| {
-        menus.page.read(|model| !model.engine().is_agent(node) && protocol_task::allows_kind(model, kind))
-    };
-    if is_offered(FaultKind::Partition) {
-        let open = move || menus.open(Target::Partition(node, when), x, y);
-        items.push(Item::new(say!("menu.partition-here"), open));
-    }
-    if is_offered(FaultKind::Clock) {
-        items.push(Item::new(say!("menu.set-clock-dialog"), move || menus.ask(Prompt::Clock(node, when))));
-    }
+    let mut items = offered(menus, node, When::Event(event));
+    // This menu is a row.
+    items.retain(|item| !matches!(item, Item::Line));
     if menus.page.read(|model| panel::is_offered(model) && !panel::is_shown(model)) {
         items.push(Item::new(say!("rule.show"), move || menus.page.change(panel::open)));
     }
     items.extend(select(menus, Selection::Event(event)));
     items
+}
+
+/// Returns the messages that `node` can receive.
+pub(super) fn of_messages(menus: Menus, node: NodeId) -> Vec<Item> {
+    let entries = menus.page.read(|model| node_menu::messages(model, node));
+    entries.into_iter().map(|entry| entry_item(menus, node, When::Now, entry)).collect()
 }
 
 pub(super) fn of_message(menus: Menus, name: MessageRef) -> Vec<Item> {
@@ -95,21 +102,28 @@ pub(super) fn of_message(menus: Menus, name: MessageRef) -> Vec<Item> {
     offers.into_iter().map(|offer| item(menus, offer)).chain(details).collect()
 }
 
-/// Returns the groups with which `node` can be cut off.
+/// Returns the ways to cut off `node`: with a group, or from one neighbour.
 pub(super) fn of_partition(menus: Menus, node: NodeId, when: When) -> Vec<Item> {
     let offers = menus.page.read(|model| partition::around(model, node, when));
     let mut items = Vec::from_iter(offers.into_iter().map(|offer| item(menus, offer)));
     items.extend([Item::Line, Item::new(say!("partition.other"), move || menus.choose_group([node], when))]);
+    if when == When::Now {
+        items.push(Item::new(say!("partition.link"), move || menus.open_next(Target::LinksOf(node))));
+    }
     items
 }
 
-/// Returns the nodes to which `tool` can be applied now, for views that have no dots.
-pub(super) fn of_tool(menus: Menus, tool: Tool) -> Vec<Item> {
-    let place = menus.last_position();
+/// Returns the repairs that the run needs, followed by an item for each node that opens its menu.
+pub(super) fn of_nodes(menus: Menus) -> Vec<Item> {
     menus.page.read(|model| {
-        let item = |node| {
-            Item::new(actions::menu_name(model, node), move || menus.use_tool(tool, node, When::Now, place))
-        };
-        actions::crashable(model).into_iter().map(item).collect()
+        let repair = |(label, act)| item(menus, Offer { label, edit: Some(Edit::Act(When::Now, act)) });
+        let node =
+            |node| Item::new(actions::menu_name(model, node), move || menus.open_next(Target::Node(node)));
+        let mut items = Vec::from_iter(actions::named_repairs(model).into_iter().map(repair));
+        add_group(&mut items, node_menu::nodes(model).into_iter().map(node).collect());
+        if items.is_empty() {
+            items.push(Item::when(false, say!("menu.no-action"), || {}));
+        }
+        items
     })
 }

@@ -8,7 +8,7 @@ use lightcone_app::lab::protocol::edits::When;
 use lightcone_app::lab::{actions, written};
 use lightcone_app::subject::Subject;
 use lightcone_app::{
-    Model, Msg, NetworkMsg, Selection, Sight, ViewAs, ViewMsg, message_named, protocol_task, screen,
+    Model, Msg, NetworkMsg, Selection, ViewAs, ViewMsg, message_named, protocol_task, screen,
 };
 use lightcone_course::protocols::task::FaultKind;
 use lightcone_engine::base::{Duration, NodeId, Sort};
@@ -66,9 +66,13 @@ pub(super) fn heading(menus: Menus, target: Target) -> MenuHeading {
             let what = if when == When::Now { say!("menu.from-now") } else { say!("menu.from-event") };
             MenuHeading { name: title.clone(), title, what: what.to_owned() }
         }
-        Target::Tool(tool) => {
-            let title = tool.name().to_owned();
-            MenuHeading { name: title.clone(), title, what: say!("menu.from-now").to_owned() }
+        Target::Nodes => {
+            let title = say!("actions.nodes").to_owned();
+            MenuHeading { name: title.clone(), title, what: say!("actions.choose-node").to_owned() }
+        }
+        Target::Messages(node) => {
+            let title = say!("menu.messages-to", node = model.shown_name(node));
+            MenuHeading { name: title.clone(), title, what: String::new() }
         }
         Target::Node(node) | Target::Server(node) => {
             let title = actions::menu_name(model, node);
@@ -111,8 +115,9 @@ pub(super) fn items(menus: Menus, target: Target) -> Vec<Item> {
         Target::Message(name) => of_message(menus, name),
         Target::Event(node, event) => edits::of_dot(menus, node, event),
         Target::Partition(node, when) => edits::of_partition(menus, node, when),
-        Target::Tool(tool) => edits::of_tool(menus, tool),
-        Target::Node(node) => of_node(menus, node),
+        Target::Nodes => edits::of_nodes(menus),
+        Target::Messages(node) => edits::of_messages(menus, node),
+        Target::Node(node) => edits::of_node(menus, node),
         Target::Server(node) => of_server(menus, node),
         Target::Lane(node) => of_lane(menus, node),
         Target::LinksOf(node) => links_of(menus, node),
@@ -248,41 +253,6 @@ fn of_packet(menus: Menus, name: MessageRef) -> Vec<Item> {
     if let Some(details) = message.and_then(|message| select(menus, Selection::Message(message))) {
         items.extend([Item::Line, details]);
     }
-    items
-}
-
-fn of_node(menus: Menus, node: NodeId) -> Vec<Item> {
-    let page = menus.page;
-    let name = page.read(|model| model.shown_name(node).to_owned());
-    let (x, y) = menus.last_position();
-    let can_cut = allows(menus, FaultKind::Partition);
-    let mut items = vec![
-        Item::new(say!("menu.step-this-node"), move || page.send(Msg::StepNode(node))),
-        Item::Line,
-        act(menus, say!("menu.crash"), Act::Crash(node)),
-        act(menus, say!("menu.restart"), Act::Restart(node)),
-        act(menus, say!("menu.pause"), Act::Pause(node)),
-        act(menus, say!("menu.resume"), Act::Resume(node)),
-        act(menus, say!("menu.cut-off"), Act::Partition { group: vec![node], one_way: false }),
-        Item::when(allows(menus, FaultKind::Clock), say!("menu.set-clock-dialog"), move || {
-            menus.ask(Prompt::Clock(node, When::Now));
-        }),
-        Item::Line,
-        Item::when(can_cut, say!("menu.links-dialog"), move || menus.open(Target::LinksOf(node), x, y)),
-        Item::when(can_cut, say!("menu.partition-from-here-dialog"), move || {
-            menus.choose_group([node], When::Now);
-        }),
-    ];
-    items.extend(
-        page.read(groups)
-            .into_iter()
-            .filter(|group| group.contains(&node))
-            .map(|group| act(menus, page.read(|model| join_name(model, &group)), Act::Join { group })),
-    );
-    items.push(Item::new(say!("menu.view-as", name), move || {
-        page.send(Msg::ViewAs(ViewAs::Node(node, Sight::Saw)));
-    }));
-    items.extend(select(menus, Selection::Node(node)));
     items
 }
 

@@ -75,12 +75,12 @@ fn act(group: Vec<NodeId>, way: i32, nodes: usize) -> Act {
     }
 }
 
-/// Closes the partition bar and returns the focus to the *Partition* button.
+/// Closes the partition bar and returns the focus to the button that led to it.
 fn leave(menus: Menus) {
     menus.leave_group();
     dom::when_settled(|| {
         if let Some(opener) =
-            ["partition", "lab-partition"].into_iter().filter_map(dom::by_id).find(|it| it.client_width() > 0)
+            ["partition", "node-actions"].into_iter().filter_map(dom::by_id).find(|it| it.client_width() > 0)
         {
             dom::focus(&opener);
         }
