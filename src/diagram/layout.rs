@@ -13,6 +13,7 @@ mod dots;
 mod events;
 mod faces;
 mod ghost;
+mod held;
 mod labels;
 mod lanes;
 mod marks;

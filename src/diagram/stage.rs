@@ -111,6 +111,10 @@ pub struct Staging<'a> {
     pub compressed: Vec<Range<TrueTime>>,
     /// The time at which the run without faults ended, if it should be marked.
     pub healthy_end: Option<TrueTime>,
+    /// Whether the user chooses the next arrival. The messages in flight then wait beside their receivers' lanes.
+    pub is_held: bool,
+    /// Whether messages that have only just been sent differ in length by their receivers, so that each can be tapped.
+    pub separates_new_flights: bool,
 }
 
 impl<'a> Staging<'a> {

@@ -86,19 +86,19 @@ pub fn which_copy(trace: &Trace, message: MessageId, copy: u16) -> String {
 /// Describes an event for screen readers: its node, kind, message, timestamp, time and relation to the
 /// selected event.
 pub fn event(source: &Source<'_>, view: &View, event: EventId, relation: Option<Relation>) -> String {
-    event_among(source, view, None, event, relation)
+    let opening = format!("{} {}", event_name(source.trace, event), what_happened(source.trace, event));
+    with_details(source, view, opening, event, relation)
 }
 
-/// Like [`event`], but names the event with [`dot_name`].
-pub(crate) fn event_among(
+/// Appends the timestamp, time and relation of `event` to `text`, which says what happened.
+pub(crate) fn with_details(
     source: &Source<'_>,
     view: &View,
-    dots: Option<&Dots>,
+    mut text: String,
     event: EventId,
     relation: Option<Relation>,
 ) -> String {
     let trace = source.trace;
-    let mut text = format!("{} {}", dot_name(trace, dots, event), what_happened(trace, event));
     if let Some(stamps) = source.stamps {
         text += &format!("; {} {}", stamps.title, (stamps.of)(event));
     }

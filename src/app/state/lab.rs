@@ -9,6 +9,7 @@ pub(crate) mod ending;
 pub(crate) mod predict;
 pub(crate) mod protocol;
 pub(crate) mod replay;
+pub(crate) mod search;
 pub(crate) mod task;
 pub(crate) mod timeline;
 pub(crate) mod undo;

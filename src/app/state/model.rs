@@ -40,6 +40,8 @@ pub enum Dialog {
     Share,
     /// Turns the open protocol's run into a task.
     SetTask,
+    /// Edits the disks with which the open protocol's nodes start, beginning with that of this node.
+    Disks(NodeId),
     /// Lists the export formats.
     Export,
     /// Lists the keyboard shortcuts.

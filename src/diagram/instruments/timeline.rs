@@ -169,9 +169,16 @@ pub(super) fn list<'a>(input: &Input<'a>, option: &str) -> Vec<&'a str> {
     input.spec.option(option).map_or_else(Vec::new, |it| it.split(',').map(str::trim).collect())
 }
 
-/// Parses an option as a list of node names.
+/// Parses an option as a list of node names. A name that ends in `?` is omitted if the run has no such node.
 pub(super) fn nodes(input: &Input<'_>, option: &str) -> Result<Vec<NodeId>, String> {
-    list(input, option).into_iter().map(|name| node(input, name)).collect()
+    let mut nodes = Vec::new();
+    for name in list(input, option) {
+        match name.strip_suffix('?') {
+            Some(optional) => nodes.extend(node(input, optional)),
+            None => nodes.push(node(input, name)?),
+        }
+    }
+    Ok(nodes)
 }
 
 fn node(input: &Input<'_>, name: &str) -> Result<NodeId, String> {

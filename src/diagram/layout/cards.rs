@@ -3,7 +3,7 @@
 
 use lightcone_engine::base::NodeId;
 
-use super::measure::{BEFORE_CARDS, question_room};
+use super::measure::{BEFORE_CARDS, NOTE_ROOM, question_room};
 use super::{PictureBuilder, Text};
 use crate::shape::{Font, Point, Rect};
 use crate::stage::card::{Form, Size};
@@ -83,10 +83,13 @@ impl PictureBuilder<'_> {
             self.cards.push(PlacedCard::new(view, at, size));
         }
         let note = self.staging.cards_note.as_str();
-        if !note.is_empty() && !self.frame.is_vertical {
+        if !note.is_empty() {
             let half = Font::Tag.width(note) / 2.0;
             let middle = match self.dock {
                 Some(_) => Point::new(8.0 + half, self.frame.height - 10.0),
+                None if self.frame.is_vertical => {
+                    Point::new(8.0 + half, self.cards_begin + size.height + NOTE_ROOM / 2.0 + 3.0)
+                }
                 None => Point::new(self.cards_begin + size.width - half, 16.0),
             };
             self.set(Text(note, Font::Tag, Tone::Accent), middle);

@@ -310,13 +310,24 @@ impl PictureBuilder<'_> {
         message.map_or(Tone::Concurrent, |message| self.conversation_tone(message))
     }
 
+    /// Describes `event` for screen readers. In the Lab, a local event's label says what the node does.
+    fn describe_event(&self, event: EventId) -> String {
+        let trace = self.source.trace;
+        let (name, label) = (words::dot_name(trace, self.dots(), event), trace.spoken_label(event));
+        let opening = if self.dots().is_some() && trace.kind(event) == EventKind::Local && !label.is_empty() {
+            let command = self.staging.spotlight.as_ref().and_then(|light| light.commands.get(&event));
+            format!("{name}: {}", command.unwrap_or(&label))
+        } else {
+            format!("{name} {}", words::what_happened(trace, event))
+        };
+        words::with_details(self.source, self.view, opening, event, self.relation(event))
+    }
+
     fn lay_pile(&mut self, node: NodeId, events: &[EventId], at: Point, tone: Tone) {
         let (trace, count) = (self.source.trace, events.len());
         let (width, height) = (PILE.max(Font::Small.width(&count.to_string()) + 7.0), PILE);
         let name = self.accessible_name(|| {
-            let names = events.iter().map(|&event| {
-                words::event_among(self.source, self.view, self.dots(), event, self.relation(event))
-            });
+            let names = events.iter().map(|&event| self.describe_event(event));
             say!(
                 "block.pile",
                 name = trace.shown_name(node),
@@ -346,8 +357,7 @@ impl PictureBuilder<'_> {
         let is_failure = matches!(kind, EventKind::Crash | EventKind::Pause)
             && relation.is_none_or(|it| it == Relation::Concurrent);
         let at = Point::new(self.x(event), y);
-        let name =
-            self.accessible_name(|| words::event_among(self.source, self.view, self.dots(), event, relation));
+        let name = self.accessible_name(|| self.describe_event(event));
         self.picture.counts.events += 1;
         if !is_dimmed {
             self.block(at, self.frame.mark_scale() * if is_rare(kind) { 9.0 } else { 5.5 });

@@ -36,6 +36,8 @@ const FOOT: f64 = 18.0;
 const STACKED_FOOT: f64 = 8.0;
 /// Space in pixels between the current time on the axis and the nodes' state panels.
 pub(super) const BEFORE_CARDS: f64 = 16.0;
+/// Space in pixels below the cards of a vertical diagram, for the note that names their moment.
+pub(super) const NOTE_ROOM: f64 = 12.0;
 /// Space in pixels after the nodes' state panels.
 const AFTER_CARDS: f64 = 10.0;
 /// Picture width in pixels below which full cards do not fit beside the lanes, and may be docked below them.
@@ -124,8 +126,10 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
         false => (24.0 + names.iter().map(|name| name.1).fold(16.0, f64::max)).max(view.margin),
     };
     let card = card_size(&frame, &bands, view, staging).filter(|_| dock.is_none() && !staging.hides_cards);
+    // The Lab always leaves space for the cards' note, so that selecting a dot does not move it.
+    let note = if staging.dots.is_some() || !staging.cards_note.is_empty() { NOTE_ROOM } else { 0.0 };
     let beside = match card {
-        Some(card) if is_vertical => card.height + BEFORE_CARDS + 7.0,
+        Some(card) if is_vertical => card.height + BEFORE_CARDS + 7.0 + note,
         Some(card) => card.width + BEFORE_CARDS + AFTER_CARDS,
         // The glow of a starburst at the end of the axis needs this space.
         None if dock.is_some() => 28.0,

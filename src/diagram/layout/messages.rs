@@ -283,13 +283,19 @@ impl PictureBuilder<'_> {
             }
         };
         // Use a minimum length, so that the chip is clear of the send event from the start.
-        let min = (26.0 / (y - from.y).abs()).min(0.3);
+        let is_new = self.staging.separates_new_flights && now == trace.at(sent);
+        let min = if is_new { 0.3 } else { (26.0 / (y - from.y).abs()).min(0.3) };
         let (kind, share) = match (lost, packet.held_by) {
             (Some(_), _) => (ArrowKind::Lost, 1.0 - min),
             (_, Some(_)) => (ArrowKind::InFlight, min),
             _ => (ArrowKind::InFlight, (gone * ahead).clamp(min, 0.94)),
         };
-        let to = Point::new(x.max(from.x), from.y + (y - from.y) * share);
+        let to = match kind {
+            ArrowKind::InFlight if self.staging.is_held => {
+                self.held_tip(packet, Point::new(x.max(from.x), from.y), y)
+            }
+            _ => Point::new(x.max(from.x), from.y + (y - from.y) * share),
+        };
         let (message, copy) = (packet.message, packet.name.copy);
         self.lay_course(Course { message, copy, kind, sent: Some(sent), received: None, from, to });
     }

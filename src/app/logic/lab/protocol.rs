@@ -3,9 +3,13 @@
 //! A protocol runs on an ordinary scene, but has its own saved session and no lesson, so that playing with it
 //! changes neither a lesson's run nor the user's program.
 
+mod acting;
 mod controls;
 pub mod edits;
+pub mod empty;
+pub mod hold;
 pub(crate) mod projection;
+pub mod receive;
 mod report;
 mod routine;
 mod verdict;
@@ -20,8 +24,9 @@ use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Position, Settings, Tape, Trace};
 use lightcone_words::say;
 
+pub(crate) use self::acting::apply;
 pub(crate) use self::controls::{
-    apply, intercept, play_from_first_action, play_on_to, play_to, show_verdict, stop_after,
+    intercept, play_from_first_action, play_on_to, play_to, show_verdict, stop_after,
 };
 pub(crate) use self::verdict::{failure, reported_event, reported_violation, shows_verdict};
 pub use self::verdict::{is_at_stop, is_at_verdict};
@@ -149,7 +154,7 @@ pub(crate) fn attach(model: &mut Model, protocol: Arc<Protocol>) {
     model.sync_compared_runs();
     update_ghost(model);
     // A position does not record the waiting time after the last turn.
-    if timeline(model).is_some_and(|timeline| timeline.last() == model.position()) {
+    if timeline(model).is_some_and(|timeline| timeline.last() == model.position()) && !hold::is_held(model) {
         go_to_end(model);
     }
 }
@@ -216,6 +221,7 @@ pub(crate) fn restart_with(model: &mut Model, mut run: RunSpec, mut status: Stri
         status = say!("protocol.resized").to_owned();
     }
     run.tape = Tape::default();
+    run.drop_absent_disks();
     model.view.selection = Selection::Nothing;
     model.view.second = None;
     model.change_run(ChangeKind::Edit, |model| {
@@ -247,6 +253,7 @@ pub(super) fn position_after(model: &Model, turn: u64) -> Option<Position> {
 /// Returns whether a protocol is open and has reached the [`end`] of its run.
 pub fn is_at_end(model: &Model) -> bool {
     timeline(model).is_some_and(|it| it.last().turn <= model.position().turn && it.end <= model.shown_now())
+        && !empty::is_idle(model)
 }
 
 fn run_point(model: &Model) -> RunPoint {
@@ -262,7 +269,15 @@ pub fn properties(model: &Model) -> Vec<Property> {
     cached.take_if(|(known, _)| *known != point);
     let check = || {
         open.count_pass();
-        (point, open.protocol.properties(&model.spec(), model.engine(), is_over))
+        let mut all = open.protocol.properties(&model.spec(), model.engine(), is_over);
+        if empty::is_idle(model) {
+            // An edited disk can violate a property from the start.
+            for property in all.iter_mut().filter(|it| !it.is_violated()) {
+                property.verdict = Verdict::Undecided;
+                property.detail.clear();
+            }
+        }
+        (point, all)
     };
     cached.get_or_insert_with(check).1.clone()
 }
@@ -298,18 +313,24 @@ pub(crate) fn show_outcome(model: &mut Model) {
 
 fn go_to_end(model: &mut Model) {
     let Some(timeline) = timeline(model) else { return };
+    if empty::is_idle(model) && hold::go_to_hold(model) {
+        return;
+    }
     model.pace = Pace::Still;
     model.seek(timeline.last());
     model.session.rest_at(timeline.end);
 }
 
-/// Sets the ghost to the run with the same protocol settings, but without the user's faults and actions.
+/// Sets the ghost to the run with the same protocol settings, but without the user's faults and actions. An empty
+/// run has none, because nothing happens in it without the actions.
 pub(super) fn update_ghost(model: &mut Model) {
     let Some(protocol) = current(model) else { return };
     let shown = model.spec();
     let mut healthy = protocol.run.spec.clone();
     healthy.seed = shown.seed;
-    let is_own = |name: &str| name.starts_with("protocol.") || name.split('.').next() == Some(shown.scene.id);
+    let is_own = |name: &str| {
+        name.split_once('.').is_some_and(|(owner, _)| ["protocol", "start", shown.scene.id].contains(&owner))
+    };
     let mut own = Settings::default();
     own.dials.clone_from(&shown.settings().dials);
     own.dials.retain(|name, _| is_own(name));
@@ -318,7 +339,8 @@ pub(super) fn update_ghost(model: &mut Model) {
     others.dials.retain(|name, _| !is_own(name));
     let is_valid = healthy.set(others.overlaid(&own)).is_ok();
     let differs = healthy.all_settings() != shown.all_settings() || healthy.tape != shown.tape;
-    let ghost = (is_valid && differs).then(|| record_until(&healthy, protocol.end(&healthy)));
+    let ghost =
+        (is_valid && differs && !empty::is_on(model)).then(|| record_until(&healthy, protocol.end(&healthy)));
     model.session.set_ghost(ghost.as_ref().map(|run| run.engine().trace()));
 }
 
@@ -329,12 +351,22 @@ pub(crate) fn caption(model: &Model) -> Option<Caption> {
         return None;
     }
     if !shows_verdict(model) {
-        return scenario::caption(model).map(|text| Caption { text: text.to_owned(), is_failure: false });
+        let is_untouched = empty::is_idle(model) && model.position().turn == 0;
+        let text = if is_untouched { Some(say!("empty.hint")) } else { scenario::caption(model) };
+        return text.map(|text| Caption { text: text.to_owned(), is_failure: false });
     }
     let all = properties(model);
-    let failed = failure(&all);
+    let mut failed = failure(&all);
     if let Some(harmless) = failed.filter(|it| it.is_harmless()) {
         return Some(Caption { text: verdict::harmless(model, harmless)?, is_failure: false });
+    }
+    // The blame must follow a property that the restored rule saves, which need not be the first that fails.
+    let mut cause = None;
+    if failed.is_some()
+        && let Ok(explainer) = loaded::EXPLAINER.get()
+        && let Some((property, sentence)) = (explainer.cause)(model, &all)
+    {
+        (failed, cause) = (Some(property), Some(sentence));
     }
     let Some(property) = failed.or_else(|| all.iter().find(|it| it.verdict == Verdict::Undecided)) else {
         let news = current(model)?.news(&model.spec(), model.engine());
@@ -356,9 +388,12 @@ pub(crate) fn caption(model: &Model) -> Option<Caption> {
         .and_then(|it| (it.sentence)(model))
         .unwrap_or_default()
         .contains(&property.detail);
-    let text = match detail.strip_prefix(&property.detail).filter(|_| is_repeated) {
-        Some(rest) => say!("caption.sentence", what = verdict + rest),
-        None => say!("protocol.with-detail", verdict, detail),
+    let mut text = match detail.strip_prefix(&property.detail) {
+        Some(rest) if is_repeated => say!("caption.sentence", what = verdict + rest),
+        _ => say!("protocol.with-detail", verdict, detail),
     };
+    if let Some(cause) = cause {
+        text = [&text, cause].join(" ");
+    }
     Some(Caption { text, is_failure: failed.is_some() })
 }

@@ -118,6 +118,10 @@ impl Preview {
             healthy_end.filter(|_| run.tape == open.run.spec.tape && open.end(&open.run.spec) < end);
         let sends = trace.message_ids().filter_map(|it| trace.sent(it)).filter(|sent| !filter.hides(*sent));
         let mut columns = Vec::from_iter(sends.map(|sent| trace.at(sent)).filter(|at| *at <= end));
+        if key.hold.is_some() {
+            // Every step by hand has a time of its own, and most of them send nothing.
+            columns = projection::dots(&trace, &filter).all().iter().map(|dot| trace.at(dot.first)).collect();
+        }
         columns.dedup();
         let named = key.named.filter(|it| it.index() < trace.messages()).and_then(|it| trace.sent(it));
         let decisions = decisive::rare_decisions(&trace, &filter, &open.run.picture.spotlight, end);
@@ -152,6 +156,11 @@ impl Preview {
         &self.trace
     }
 
+    /// Returns whether the previewed run ends where the user holds it.
+    const fn is_held(&self) -> bool {
+        self.options.filter.hold.is_some()
+    }
+
     /// Returns the length in pixels of a time axis on which all messages are legible.
     pub(super) fn whole_length(&self) -> f64 {
         COLUMN_WIDTH * self.outline.columns.len() as f64
@@ -174,10 +183,14 @@ impl Preview {
         if let Some(shared) = &self.shared_axis {
             return Some(shared.framing.clone());
         }
-        if scrolls(model) || view.is_export {
-            return Some(self.outline.whole(model.shown_now()));
-        }
         let (space, now) = (space(model, view), model.shown_now());
+        if self.is_held() {
+            let columns = if view.is_export { self.outline.columns.len().max(1) } else { space.columns };
+            return Some(self.outline.held(now, Space { columns, ..space }));
+        }
+        if scrolls(model) || view.is_export {
+            return Some(self.outline.whole(now));
+        }
         if !protocol::is_at_verdict(model) {
             return Some(self.outline.framing(now, space, &[]));
         }
@@ -289,7 +302,10 @@ impl Preview {
             staging.spacing = self.spacing(model, view, framing.window);
         }
         // Cards at the current time would leave no space for the label of the latest key event.
-        staging.aids.parks_cards = !self.keys.is_empty();
+        staging.aids.parks_cards = !self.keys.is_empty() || self.is_held();
+        staging.is_held = self.is_held();
+        staging.separates_new_flights =
+            !model.is_moving() && self.keys.is_empty() && model.features().has_named_address;
         if is_drawing {
             staging.cards.iter_mut().take(model.engine().setup().nodes.len()).for_each(|card| card.job = "");
         } else if !staging.cards.is_empty() && !staging.hides_cards {
@@ -326,10 +342,7 @@ impl Preview {
                 let is_tight = view.stack != Stack::Alone && length(view) < NARROW && !keys.is_empty();
                 let evidence = if is_tight { Vec::new() } else { self.evidence(model) };
                 decisive::label(model.trace(), keys, &evidence, staging, &mut light);
-                // A scenario's key events tell their own story.
-                if self.keys.is_empty() {
-                    light.tags.extend(protocol::landmarks(model).into_iter().map(|it| (it.event, it.label)));
-                }
+                light.tags.extend(protocol::landmarks(model).into_iter().map(|it| (it.event, it.label)));
                 // In a crowded picture, a label that must be shown may end up far from its event. A scenario's
                 // key events already say what its local events would.
                 let is_needed =
@@ -395,7 +408,8 @@ impl Preview {
             let is_wanted = |event| self.is_prominent(framing, event);
             let dots = projection::dots(&self.trace, &self.filter);
             let focus = self.asked_flight().or_else(|| self.focus());
-            let scale = stretched_for(&self.trace, &dots, view, framing.window, &is_wanted, focus);
+            let window = Window::new(framing.window.from, framing.window.to - framing.room);
+            let scale = stretched_for(&self.trace, &dots, view, window, &is_wanted, focus);
             self.scale = Some((framing.clone(), scale));
         }
         self.scale.as_ref()?.1

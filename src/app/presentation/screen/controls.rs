@@ -3,7 +3,7 @@
 //! Must not depend on how the controls are built.
 
 use lightcone_engine::base::{EventId, Sort};
-use lightcone_engine::sim::{EventKind, Position};
+use lightcone_engine::sim::{Act, EventKind, Position};
 use lightcone_words::say;
 
 use crate::Model;
@@ -145,7 +145,13 @@ pub fn strip(model: &Model) -> Strip {
 /// Returns the scene's own dials, as opposed to those of faults.
 pub fn scene_dials(model: &Model) -> Vec<DialRow> {
     let (scene, all) = (model.scene(), model.settings());
-    scene.dials.iter().map(|dial| dial_row(scene.id, dial, all.dial(scene.id, dial))).collect()
+    let mut rows =
+        Vec::from_iter(scene.dials.iter().map(|dial| dial_row(scene.id, dial, all.dial(scene.id, dial))));
+    for row in &mut rows {
+        row.most = row.most.min(model.session.spec().most(&row.name));
+        row.choices = row.choices.get(..=row.most as usize).unwrap_or(row.choices);
+    }
+    rows
 }
 
 /// Returns whether all `wanted` settings are in effect.
@@ -179,7 +185,9 @@ pub struct Share {
 /// Builds the view-model of the *Share* dialog.
 pub fn share(model: &Model) -> Share {
     let position = model.position();
-    let actions = match position.actions {
+    let done = model.engine().tape().actions().iter().take(position.actions);
+    // The tape also has entries that only give the user's actions their times.
+    let actions = match done.filter(|it| !matches!(it.act, Act::Idle(_) | Act::Wait(_))).count() {
         1 => say!("controls.one-action").to_owned(),
         n => say!("controls.actions", n),
     };

@@ -46,6 +46,10 @@ pub fn palette(model: &Model, typed: &str) -> Vec<(&'static str, Vec<Command>)> 
     };
     if Subject::of(model).can_run() {
         let mut dials = scene_dials(model);
+        if model.features().has_rules {
+            // “What if…” replaces a dial whose choices strike out safeguards.
+            dials.retain(|dial| model.session.spec().struck_by(&dial.name, 1).is_none());
+        }
         for (entry, row) in faults::ALL.iter().zip(assumptions(model)) {
             let heading = if row.is_held { say!("palette.break") } else { say!("palette.assume") };
             let flip = Msg::Assume(entry.id.to_owned(), !row.is_held);

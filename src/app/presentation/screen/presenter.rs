@@ -12,6 +12,10 @@ impl Presenter for Model {
         caption(self).text
     }
 
+    fn command_text(&self, event: lightcone_engine::base::EventId) -> Option<String> {
+        crate::logic::lab::rules::command(self, event)
+    }
+
     fn instrument_drawing(&self, size: (f64, f64)) -> Option<Drawing> {
         Some(PictureCache::default().instrument(self, size)?.ok()?.drawing)
     }

@@ -13,8 +13,9 @@ use lightcone_engine::sim::{Position, Trace};
 use crate::state::lab::effect::Baselines;
 use crate::state::lab::predict::Question;
 use crate::state::lab::replay::Replay;
+use crate::state::lab::search::{Report, Request};
 use crate::state::lab::task::OpenTask;
-use crate::state::lab::timeline::Timeline;
+use crate::state::lab::timeline::{Hold, Timeline};
 use crate::state::session::revision::Revision;
 use crate::{Model, ViewAs};
 
@@ -27,13 +28,15 @@ pub(crate) struct FilterKey {
     pub named: Option<MessageId>,
     /// The next question of *Predict*, before which the previewed run ends.
     pub question: Option<Question>,
+    /// The last step by hand, after which the previewed run ends while it is held.
+    pub hold: Option<Hold>,
 }
 
 /// The visible events of a run.
 #[derive(Clone)]
 pub(crate) struct Projection {
     pub key: FilterKey,
-    /// The trace of the whole run, or of the part before the next question.
+    /// The trace of the whole run, or of the part before the next question or up to the hold.
     pub whole: Arc<Trace>,
     /// The time at which `whole` ends.
     pub end: TrueTime,
@@ -77,6 +80,8 @@ pub(crate) struct OpenProtocol {
     pub(crate) replay: RefCell<Option<(Revision, Option<Arc<Replay>>)>>,
     /// The properties that were checked last.
     pub(crate) properties: RefCell<Option<(RunPoint, Vec<Property>)>>,
+    /// The IDs of the properties that restoring the struck safeguards saves in the run that was judged last.
+    pub(crate) protected: RefCell<Option<(Revision, Vec<&'static str>)>>,
     /// The number of passes over a run that the caches have not saved.
     pub(crate) passes: Cell<usize>,
     /// Whether this is a pinned run, about which no sentence is shown.
@@ -93,6 +98,10 @@ pub(crate) struct OpenProtocol {
     pub(crate) predict: crate::state::lab::predict::State,
     /// The lesson step's task that the run belongs to, if any.
     pub(crate) task: Option<OpenTask>,
+    /// The search for a failure that was asked for, until it ends.
+    pub(crate) search: Option<Request>,
+    /// The result of the last search for a failure.
+    pub(crate) search_report: Option<Report>,
 }
 
 impl OpenProtocol {
@@ -103,6 +112,7 @@ impl OpenProtocol {
             projection: RefCell::default(),
             replay: RefCell::default(),
             properties: RefCell::default(),
+            protected: RefCell::default(),
             passes: Cell::new(0),
             is_pinned: false,
             interval: MAX_INTERVAL,
@@ -112,6 +122,8 @@ impl OpenProtocol {
             baselines: Baselines::default(),
             predict: crate::state::lab::predict::State::default(),
             task: None,
+            search: None,
+            search_report: None,
         }
     }
 

@@ -7,9 +7,10 @@ use std::sync::Arc;
 use lightcone_course::protocols::{Property, Protocol, record_past, rewound};
 use lightcone_course::scenes::{RunSpec, Verdict};
 use lightcone_diagram::is_left_out;
-use lightcone_engine::base::{EventId, NodeId, TrueTime};
-use lightcone_engine::sim::{Act, EventKind, NodeStatus, Position, Recording, Trace};
+use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
+use lightcone_engine::sim::{Act, Action, EventKind, NodeStatus, Position, Recording, Trace};
 
+use crate::state::session::schedule::by_hand::{has_own_turn, is_marked, is_preparation};
 use crate::state::session::{after_turn, record};
 
 /// The times of a run's turns, and which of them change the picture.
@@ -21,6 +22,10 @@ pub(crate) struct Timeline {
     pub end: TrueTime,
     /// The last violation, or the event in which a defence made it harmless.
     pub climax: Option<Climax>,
+    /// The last step that the user has ordered by hand, if any.
+    pub hold: Option<Hold>,
+    /// The arrivals that the user has chosen, which are shown even if they are routine.
+    pub chosen: Vec<EventId>,
     /// The time of each turn, indexed by its number. Turn 0 is the start.
     times: Vec<TrueTime>,
     /// The numbers of the turns with an action, or with an event that is shown by default, in order.
@@ -29,9 +34,15 @@ pub(crate) struct Timeline {
 
 impl Timeline {
     pub(crate) fn of(protocol: &Protocol, run: RunSpec) -> Self {
-        let end = protocol.end(&run);
+        let mut end = protocol.end(&run);
         let recording = record_past(&run, end);
         let whole = Arc::new(recording.engine().trace().clone());
+        let hold = Hold::of(&run, &whole);
+        if let Some(hold) = hold {
+            // The extra instant tells a held run from its end, which has a verdict.
+            let earliest = hold.at + Duration(1);
+            end = if hold.is_idle { earliest } else { end.max(earliest) };
+        }
         let mut recording = rewound(recording, end);
         let trace = recording.engine().trace();
         let last = recording.position().turn;
@@ -39,24 +50,27 @@ impl Timeline {
             !matches!(trace.kind(*event), EventKind::Timer | EventKind::Write)
                 && !is_left_out(trace, &protocol.run.picture.without, *event)
         });
-        let actions = run.tape.actions().iter().filter(|action| !matches!(action.act, Act::Idle(_)));
-        let mut visible: Vec<u64> =
-            events.map(|event| trace.turn_of(event)).chain(actions.map(|action| action.after_turn)).collect();
+        let mut visible: Vec<u64> = events.map(|event| trace.turn_of(event)).collect();
+        let (actions, mut chosen) = (run.tape.actions(), Vec::new());
+        for (index, Action { after_turn, act }) in actions.iter().enumerate() {
+            if !is_preparation(actions, index) {
+                visible.push(*after_turn);
+            } else if has_own_turn(act) && *after_turn < last {
+                visible.push(after_turn + 1);
+                chosen.extend(matches!(act, Act::Deliver(_)).then(|| trace.turn_first(after_turn + 1)));
+            }
+        }
         visible.retain(|turn| *turn <= last);
         visible.sort_unstable();
         visible.dedup();
         let times = (0..=last).map(|turn| trace.turn_at(turn)).collect();
         let climax = Climax::of(protocol, &run, &mut recording);
-        Self { run, trace: whole, end, climax, times, visible }
+        Self { run, trace: whole, end, climax, hold, chosen, times, visible }
     }
 
     /// Returns the position after `turn` and the actions taken at its time.
     pub(crate) fn after(&self, turn: u64) -> Position {
-        // A trailing `Idle` only prepares an action at a later time.
-        let done = self.run.tape.actions().iter().rposition(|action| {
-            action.after_turn < turn || action.after_turn == turn && !matches!(action.act, Act::Idle(_))
-        });
-        Position { turn, actions: done.map_or(0, |index| index + 1) }
+        position_after(self.run.tape.actions(), turn)
     }
 
     /// Returns the position after everything that happens up to and including `instant`.
@@ -85,6 +99,45 @@ impl Timeline {
     pub(crate) fn stops(&self, includes_hidden: bool) -> Vec<(u64, TrueTime)> {
         let turns = (0..).zip(self.times.iter().copied());
         turns.filter(|(turn, _)| includes_hidden || self.visible.binary_search(turn).is_ok()).collect()
+    }
+}
+
+fn position_after(actions: &[Action], turn: u64) -> Position {
+    let done = (0..actions.len()).rfind(|&index| {
+        let own = actions[index].after_turn;
+        own < turn || own == turn && !is_preparation(actions, index)
+    });
+    Position { turn, actions: done.map_or(0, |index| index + 1) }
+}
+
+/// The moment up to which the user has ordered a run by hand.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Hold {
+    pub position: Position,
+    pub at: TrueTime,
+    /// Whether the run is empty, and no node has had anything to do.
+    pub is_idle: bool,
+}
+
+impl Hold {
+    fn of(run: &RunSpec, trace: &Trace) -> Option<Self> {
+        let actions = run.tape.actions();
+        let is_unused = run.dials().is_empty_run() && !actions.iter().any(|it| has_own_turn(&it.act));
+        let mut turn = match (0..actions.len()).rfind(|index| is_unused || is_marked(actions, *index)) {
+            Some(index) => actions[index].after_turn + u64::from(has_own_turn(&actions[index].act)),
+            None if is_unused => 0,
+            None => return None,
+        }
+        .min(trace.turns());
+        // An action at the same moment may follow an empty turn.
+        let at = trace.turn_at(turn);
+        let pins = |turn| actions.iter().any(|it| it.after_turn == turn && it.act == Act::Idle(at));
+        while turn < trace.turns() && pins(turn) && actions.iter().any(|it| it.after_turn == turn + 1) {
+            turn += 1;
+        }
+        let first_send = trace.message_ids().next().and_then(|message| trace.sent(message));
+        let is_idle = is_unused && first_send.is_none_or(|sent| trace.turn_of(sent) > turn);
+        Some(Self { position: position_after(actions, turn), at, is_idle })
     }
 }
 

@@ -4,6 +4,7 @@
 //! derived from the tape and its trace, and is recorded again for every change. [`Schedule::by_time`] and
 //! [`Schedule::by_event`] choose what the actions are tied to.
 
+pub(crate) mod by_hand;
 mod notice;
 mod recorder;
 mod tracked;
@@ -35,6 +36,8 @@ pub(crate) struct Intervention {
     /// Its index on that run's tape, or `None` for a new action.
     pub index: Option<usize>,
     anchor: Anchor,
+    /// The time at which its chain begins, if it is [ordered by hand](by_hand).
+    chain_start: Option<TrueTime>,
     /// The send event of the message that `act` names, whose number may change.
     message: Option<TrackedEvent>,
     /// The sentence to show if the action is removed because its dot no longer exists.
@@ -85,6 +88,7 @@ impl Schedule {
                     turn: *turn,
                     index,
                     anchor,
+                    chain_start: None,
                     message: None,
                     notice: None,
                 });
@@ -105,11 +109,17 @@ impl Schedule {
             let turn = (*after_turn).min(source.trace.turns());
             let at = source.trace.turn_at(turn);
             match act {
+                _ if *act == by_hand::MARK => {}
                 Act::Wait(until) => pin = Some((turn, at.max(*until))),
                 Act::Idle(until) if *until <= at => pin = Some((turn, at)),
                 Act::Idle(_) => {}
                 Act::Only { .. } | Act::Plan(_) if turn == 0 || act.is_treason() => {
                     schedule.preamble.push(Action { after_turn: 0, act: act.clone() });
+                }
+                _ if by_hand::is_marked(actions, index) => {
+                    let place = schedule.interventions.len();
+                    schedule.insert_by_hand(source, place, (act.clone(), turn, at));
+                    schedule.interventions[place].index = Some(index);
                 }
                 _ => {
                     let pinned_at = pin.filter(|(pinned, _)| *pinned == turn).map(|(_, at)| at);
@@ -153,6 +163,7 @@ impl Schedule {
             turn: 0,
             index: None,
             anchor,
+            chain_start: None,
             message: None,
             notice: None,
         });
@@ -177,7 +188,7 @@ impl Source<'_> {
     pub(crate) fn at_time(self, act: Act, turn: u64, at: TrueTime) -> Intervention {
         let message = self.track_message(&act);
         let anchor = Anchor::Time(turns_at(self.trace, at, turn));
-        Intervention { act, at, turn, index: None, anchor, message, notice: None }
+        Intervention { act, at, turn, index: None, anchor, chain_start: None, message, notice: None }
     }
 
     /// Returns a new intervention that applies `act` directly after `turn`.

@@ -55,17 +55,27 @@ fn tone(input: &Input<'_>, item: &Item) -> Option<Tone> {
     if item.is_wrong { Some(Tone::Lost) } else { number.map(Tone::conversation) }
 }
 
-/// Parses each `seats` option into a group of nodes.
-fn groups(input: &Input<'_>) -> Result<Vec<Vec<NodeId>>, String> {
-    let (trace, mut seen) = (input.trace(), Vec::new());
-    let mut node = |name: &str| {
-        let node = NodeId::first(input.cards.len()).find(|node| trace.name(*node) == name);
-        let node = node.filter(|node| !seen.contains(node)).ok_or_else(|| say!("protocol.no-seat", name))?;
-        seen.push(node);
-        Ok(node)
-    };
-    let seats = input.spec.options.iter().filter(|(name, _)| name == "seats");
-    seats.map(|(_, names)| names.split(',').map(|name| node(name.trim())).collect()).collect()
+/// The node in a seat. It is `None` if the seat's name ends in `?`, and the run has no such node.
+type Seat = Option<NodeId>;
+
+/// Parses each `seats` option into a group of nodes. Also returns the node of every seat, in order.
+fn groups(input: &Input<'_>) -> Result<(Vec<Vec<NodeId>>, Vec<Seat>), String> {
+    let (trace, mut groups, mut seats) = (input.trace(), Vec::new(), Vec::new());
+    for (_, names) in input.spec.options.iter().filter(|(name, _)| name == "seats") {
+        let mut group = Vec::new();
+        for name in names.split(',').map(str::trim) {
+            let node = NodeId::first(input.cards.len()).find(|it| trace.name(*it) == name.trim_suffix('?'));
+            if (node.is_none() && !name.ends_with('?')) || (node.is_some() && seats.contains(&node)) {
+                return Err(say!("protocol.no-seat", name));
+            }
+            group.extend(node);
+            seats.push(node);
+        }
+        if !group.is_empty() {
+            groups.push(group);
+        }
+    }
+    Ok((groups, seats))
 }
 
 fn check(input: &Input<'_>) -> Result<(), String> {
@@ -103,7 +113,7 @@ fn check(input: &Input<'_>) -> Result<(), String> {
 
 pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     check(input)?;
-    let groups = groups(input)?;
+    let (groups, seats) = groups(input)?;
     let seated = groups.concat();
     let lanes: Vec<NodeId> = input.nodes().into_iter().filter(|node| seated.contains(node)).collect();
     if lanes.is_empty() {
@@ -157,7 +167,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     flights.retain(|flight| !things::message(&mut board, flight));
     let icons: Vec<&str> = listed(input, "icons").collect();
     for card in &cards {
-        let index = seated.iter().position(|node| *node == card.node).unwrap_or(0);
+        let index = seats.iter().position(|seat| *seat == Some(card.node)).unwrap_or(0);
         disc(&mut board, card, icons.get(index).or(icons.last()).copied().unwrap_or_default());
     }
     let mut states: Vec<_> = cards.iter().map(|card| rows::draw(&mut board, card, &layout)).collect();

@@ -2,7 +2,7 @@
 //! around the value.
 
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
-use lightcone_engine::sim::{EventKind, SpanKind};
+use lightcone_engine::sim::{EventKind, RESTART_WITHOUT_DISK, SpanKind};
 use lightcone_words::say;
 
 use super::leaders;
@@ -26,12 +26,17 @@ struct Held {
 }
 
 /// Returns the values that a node has held over time, starting from 0. Each is the number in an event's
-/// label. `replaces` receives the event and the previous value, and returns whether the value changes.
+/// label. `replaces` receives the event and the previous value, and returns whether the value changes. A lost disk
+/// resets it to 0.
 fn series(input: &Input<'_>, node: NodeId, replaces: &dyn Fn(EventId, u32) -> bool) -> Vec<Held> {
     let (trace, to, mut all) = (input.trace(), input.now(), Vec::new());
     let mut last = Held { number: 0, event: None, from: TrueTime::ZERO, to };
     for event in trace.events().filter(|&event| trace.node(event) == node) {
-        if let Some(number) = trace.label_number(event).filter(|_| replaces(event, last.number)) {
+        let number = match trace.label_number(event) {
+            Some(number) if replaces(event, last.number) => Some(number),
+            _ => (trace.label_word(event) == RESTART_WITHOUT_DISK && last.number != 0).then_some(0),
+        };
+        if let Some(number) = number {
             all.push(Held { to: trace.at(event), ..last });
             last = Held { number, event: Some(event), from: trace.at(event), to };
         }

@@ -1,15 +1,12 @@
-//! Stepping, playback, actions and *Reset* while a protocol is open. They skip hidden events, and stop at a
+//! Stepping, playback and *Reset* while a protocol is open. They skip hidden events, and stop at a
 //! violation, before a question of *Predict*, and at the end of the protocol's timeline.
 
-use lightcone_course::scenes::Verdict;
 use lightcone_course::scenes::drawing::FLIPPED_DIAL;
 use lightcone_engine::base::{Duration, Sort, TrueTime};
-use lightcone_engine::sim::{Act, NodeStatus, Position};
+use lightcone_engine::sim::{Act, Position};
 use lightcone_words::say;
 
-use super::verdict::{self, is_at_verdict};
-use super::{go_to_end, is_at_end, properties, report, show_outcome, timeline, update_ghost};
-use super::{schedule, with_source};
+use super::{acting, empty, go_to_end, is_at_end, receive, show_outcome, timeline, verdict};
 use crate::logic::lab::rules::predict;
 use crate::logic::lab::undo::ChangeKind;
 use crate::logic::lab::{effect, pacing, scenario};
@@ -19,7 +16,6 @@ use crate::logic::queries;
 use crate::state::lab::predict::Question;
 use crate::state::lab::protocol::{MAX_INTERVAL, current};
 use crate::state::lab::timeline::Timeline;
-use crate::state::session::schedule::{Recorded, Schedule};
 use crate::{Model, Msg, Pace, Panel, Selection, Until};
 
 /// The longest real time that *Play* takes to reach the end.
@@ -63,7 +59,10 @@ pub(crate) fn intercept(model: &mut Model, msg: Msg) -> Option<Msg> {
         Msg::Tick { passed, .. } if is_playing && model.page.instrument.pointed.is_none() => {
             tick(model, &timeline, passed);
         }
-        Msg::Act(act) if is_timed(&act) => apply(model, &[act]),
+        Msg::Act(Act::Deliver(name)) | Msg::DeliverNow(name) if receive::is_receivable(model, name) => {
+            receive::receive(model, name);
+        }
+        Msg::Act(act) if is_timed(&act) => acting::apply(model, &[act]),
         Msg::Reset => {
             model.change_run(ChangeKind::Restart, reset);
             predict::restart(model);
@@ -142,7 +141,7 @@ fn question_ahead(model: &Model) -> Option<Question> {
 }
 
 /// Returns whether the very next thing to happen, at the displayed time, is the step of a question.
-fn is_question_due(model: &Model) -> bool {
+pub(super) fn is_question_due(model: &Model) -> bool {
     predict::next(model).is_some_and(|it| it.before == model.position() && it.at <= model.shown_now())
 }
 
@@ -303,113 +302,7 @@ fn time_after(model: &Model, timeline: &Timeline, passed: Duration) -> TrueTime 
     shown
 }
 
-/// Applies `acts` at the displayed time as one change. Plays their consequences, unless the user is stepping
-/// through the run.
-pub(crate) fn apply(model: &mut Model, acts: &[Act]) {
-    let Some(first) = acts.first() else { return };
-    let is_stepping = !model.is_moving() && !is_at_verdict(model);
-    pause(model);
-    let shown = model.shown_now();
-    let is_over = shown >= model.engine().setup().horizon || model.engine().halt().is_some();
-    let refusal = model.engine().check(first).err().map(|why| say!("update.that-cannot-be-done", why));
-    if let Some(why) = refusal.or_else(|| is_over.then(|| say!("protocol.out-of-time").to_owned())) {
-        model.status = why;
-        return effect::record_status(model);
-    }
-    let had_finished = is_at_end(model) && properties(model).iter().all(|it| it.verdict == Verdict::Holds);
-    let overdue = properties(model).into_iter().find(|it| it.verdict == Verdict::Broken(None));
-    let Some(recorded) = record_at(model, shown, acts) else { return };
-    if !load(model, &recorded, None) {
-        return;
-    }
-    model.session.rest_at(shown);
-    if matches!(first, Act::Heal { .. } | Act::Join { .. }) && acts.len() > 1 {
-        model.status = say!("did.reconnect-all", at = shown.since_epoch());
-    }
-    // The action moves the deadline, so the verdict alone would forget the outage.
-    if let Some(property) = overdue.filter(|_| model.session.spec().drawing().is_none()) {
-        model.status += &format!(" {}", say!("protocol.was-overdue", name = property.name));
-    }
-    if had_finished && matches!(first, Act::Crash(_) | Act::Partition { .. }) && is_inert(model) {
-        model.status += &format!(" {}", say!("protocol.already-finished"));
-    }
-    effect::record_status(model);
-    if !is_stepping || is_question_due(model) {
-        play_consequences(model);
-    }
-}
-
-/// Records the run with `acts` added at the time `shown`.
-fn record_at(model: &Model, shown: TrueTime, acts: &[Act]) -> Option<Recorded> {
-    let (mut schedule, here) = (schedule(model)?, model.position());
-    let done = schedule.interventions.partition_point(|it| it.index < Some(here.actions));
-    for (index, act) in (done..).zip(acts) {
-        let new = with_source(model, |source| source.at_time(act.clone(), here.turn, shown))?;
-        schedule.interventions.insert(index, new);
-    }
-    Some(schedule.record(&model.spec()))
-}
-
-/// Replaces the run's actions as one undo step, and plays on from the new action or from `removed_after`, the turn
-/// that a removed one followed.
-pub(super) fn replace_actions(model: &mut Model, schedule: &Schedule, removed_after: Option<u64>) {
-    let recorded = schedule.record(&model.spec());
-    if load(model, &recorded, removed_after) {
-        effect::record_status(model);
-        play_consequences(model);
-    }
-}
-
-/// Loads the `recorded` run, moves to the change, and describes it. Returns `false`, and only says why, if the
-/// change was refused.
-fn load(model: &mut Model, recorded: &Recorded, removed_after: Option<u64>) -> bool {
-    let missing = recorded.missing.join(" ");
-    if recorded.added.is_none() && removed_after.is_none() {
-        model.status = if missing.is_empty() { say!("effect.none").to_owned() } else { missing };
-        effect::record_status(model);
-        return false;
-    }
-    let mut run = model.spec();
-    run.tape = recorded.tape.clone();
-    if let Some(why) = protocol_task::refusal(model, &run) {
-        model.status = why;
-        effect::record_status(model);
-        return false;
-    }
-    model.view.selection = Selection::Nothing;
-    model.view.second = None;
-    model.change_run(ChangeKind::Edit, |model| model.load_run(&run));
-    update_ghost(model);
-    protocol_task::judge(model);
-    if let Some((position, act)) = &recorded.added {
-        model.seek(*position);
-        model.status = report::action(model, act);
-        // A restart runs its handler at once, so its question comes before it.
-        let is_own = |it: &Question| {
-            (it.before.turn, it.turn, it.before.actions + 1)
-                == (position.turn, position.turn, position.actions)
-        };
-        if let Some(question) = predict::all(model).iter().copied().find(is_own) {
-            model.seek(question.before);
-        }
-        // The node handles a command in a turn of its own.
-        if matches!(act, Act::Order { node, .. } | Act::Timeout(node) if model.engine().status(*node) == NodeStatus::Up)
-            && !is_question_due(model)
-        {
-            let _ = model.advance();
-        }
-    } else if let Some((timeline, turn)) = timeline(model).zip(removed_after) {
-        model.seek(timeline.after(turn).min(timeline.last()));
-        model.status = say!("edits.removed").to_owned();
-    }
-    model.session.rest_at(TrueTime::ZERO);
-    if !missing.is_empty() {
-        model.status += &format!(" {missing}");
-    }
-    true
-}
-
-fn play_consequences(model: &mut Model) {
+pub(super) fn play_consequences(model: &mut Model) {
     if model.lesson.reduces_motion() {
         // The status must go on reporting the action.
         let status = std::mem::take(&mut model.status);
@@ -420,18 +313,14 @@ fn play_consequences(model: &mut Model) {
     }
 }
 
-/// Returns whether nothing more will happen, and no command can give the protocol new work.
-fn is_inert(model: &Model) -> bool {
-    current(model).is_some_and(|protocol| protocol.commands(model.engine()).is_empty())
-        && timeline(model)
-            .is_some_and(|it| it.stops(false).iter().all(|(turn, _)| *turn <= model.position().turn))
-}
-
 fn reset(model: &mut Model) {
     let given = protocol_task::current(model).map(|task| &task.start);
     let Some(mut start) = given.or(current(model).map(|protocol| &protocol.run.spec)).cloned() else {
         return;
     };
+    let empty = empty::reset_target(model);
+    let stays_empty = empty.is_some();
+    start = empty.unwrap_or(start);
     // An older link holds the author's corrections of a diagram in a setting, instead of in its text.
     if let Some(&corrections) = model.session.spec().settings().dials.get(FLIPPED_DIAL) {
         let mut settings = start.settings().clone();
@@ -448,5 +337,9 @@ fn reset(model: &mut Model) {
     model.effect = None;
     let is_task = model.features().is_task;
     model.status = if is_task { say!("protocol-task.reset") } else { say!("protocol.reset") }.to_owned();
+    if stays_empty {
+        model.status = say!("empty.reset").to_owned();
+        effect::record_status(model);
+    }
     protocol_task::judge(model);
 }

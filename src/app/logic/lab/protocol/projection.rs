@@ -8,7 +8,7 @@ use lightcone_diagram::EventFilter;
 use lightcone_engine::base::{Duration, EventId, MessageId};
 use lightcone_engine::sim::Trace;
 
-use super::{routine, run_point, timeline};
+use super::{hold, routine, run_point, timeline};
 use crate::logic::lab::rules::predict;
 use crate::logic::lab::{loaded, scenario};
 use crate::state::lab::protocol::{FilterKey, Projection, Situation, current};
@@ -35,15 +35,24 @@ impl Projection {
             open.count_pass();
             (effects?.named_message)(model)
         });
+        let timeline = timeline(model)?;
+        let (mut question, mut hold) = (predict::next(model), None);
+        if let Some(held) = timeline.hold
+            && hold::is_held(model)
+            && !predict::is_asking(model)
+            && question.is_none_or(|it| it.turn > held.position.turn)
+        {
+            (question, hold) = (None, Some(held));
+        }
         let key = FilterKey {
             revision: model.revision(),
             shows_routine: model.page.is_open(Panel::Heartbeats),
             named,
-            question: predict::next(model),
+            question,
+            hold,
         };
-        let timeline = timeline(model)?;
         // The extra instant tells an open question from the end of the run.
-        let end = key.question.map_or(timeline.end, |it| it.at + Duration(1));
+        let end = question.map(|it| it.at + Duration(1)).or(hold.map(|it| it.at)).unwrap_or(timeline.end);
         let extent = (trace.len(), trace.nodes());
         let known = open.projection.borrow().clone().filter(|it| it.key == key);
         let (whole, filter, keys) = match known {
@@ -53,9 +62,10 @@ impl Projection {
                 let mut keys = scenario::key_events(model);
                 // A routine message is shown for its effect, which the run before the question lacks.
                 let asked = key.question.and_then(|question| question.sent);
-                let events = Vec::from_iter(keys.iter().map(|key| key.event).chain(asked));
-                let whole = match key.question {
-                    Some(question) => Arc::new(timeline.trace_until(question.before)),
+                let mut events = Vec::from_iter(keys.iter().map(|key| key.event).chain(asked));
+                events.extend(&timeline.chosen);
+                let whole = match question.map(|it| it.before).or(hold.map(|it| it.position)) {
+                    Some(position) => Arc::new(timeline.trace_until(position)),
                     None => Arc::clone(&timeline.trace),
                 };
                 keys.retain(|key| key.event.index() < whole.len());

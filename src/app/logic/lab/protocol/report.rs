@@ -8,6 +8,7 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Act, MessageRef};
 use lightcone_words::say;
 
+use super::{current, whole_trace};
 use crate::logic::queries;
 use crate::state::titles;
 use crate::{Model, message_named};
@@ -33,10 +34,17 @@ pub(super) fn action(model: &Model, act: &Act) -> String {
                 say!("did.clock-ahead", node, by, at)
             }
         }
+        Act::Timeout(node) if let Some(what) = timer_label(model, *node) => {
+            say!("did.command", node = name(node), what, at)
+        }
         Act::Timeout(node) => say!("did.timeout", node = name(node), at),
-        Act::Order { node, what, number: 0 } => say!("did.command", node = name(node), what, at),
-        Act::Order { node, what, number } => {
-            say!("did.command", node = name(node), what = format_args!("{what} {number}"), at)
+        Act::Order { node, what, number } if let Some(open) = current(model) => {
+            say!(
+                "did.command",
+                node = name(node),
+                what = open.command_label(model.name(*node), what, *number),
+                at
+            )
         }
         Act::Partition { group, one_way: false } => say!("did.partition", nodes = names(group), at),
         Act::Partition { group, one_way: true } => say!("did.mute", nodes = names(group), at),
@@ -49,6 +57,21 @@ pub(super) fn action(model: &Model, act: &Act) -> String {
         Act::Delay(it, by) => say!("did.delay", message = message(model, *it), by),
         Act::Deliver(it) => say!("did.deliver", message = message(model, *it), at),
         _ => queries::done(model, act),
+    }
+}
+
+fn timer_label(model: &Model, node: NodeId) -> Option<&'static str> {
+    let trace = whole_trace(model)?;
+    current(model)?.timer_label(&trace, node, model.position().turn)
+}
+
+/// Describes `act`, which the user has just ordered by hand.
+pub(super) fn action_by_hand(model: &Model, act: &Act) -> String {
+    match act {
+        Act::Deliver(it) => {
+            say!("did.receive", message = message(model, *it), at = without_margin(model.engine().now()))
+        }
+        _ => action(model, act),
     }
 }
 

@@ -8,7 +8,7 @@ use lightcone_engine::base::{EventId, TrueTime};
 use lightcone_engine::sim::Act;
 use lightcone_words::say;
 
-use super::{SCENARIO_MARGIN, is_at_end, properties, timeline};
+use super::{SCENARIO_MARGIN, hold, is_at_end, properties, timeline};
 use crate::Model;
 use crate::logic::lab::scenario;
 use crate::state::lab::protocol::current;
@@ -24,7 +24,7 @@ pub(super) fn stop(model: &Model) -> Option<TrueTime> {
 
 /// Returns whether a protocol has stopped for a verdict from which its run can continue.
 pub fn is_at_stop(model: &Model) -> bool {
-    !model.is_moving() && stop(model) == Some(model.shown_now())
+    !model.is_moving() && stop(model) == Some(model.shown_now()) && !hold::is_held(model)
 }
 
 /// Returns whether a protocol has stopped for a verdict, at a violation or at the end of its run.
@@ -32,8 +32,12 @@ pub fn is_at_verdict(model: &Model) -> bool {
     is_at_end(model) || is_at_stop(model)
 }
 
-/// Returns whether the headline gives the verdict. It stays while the rest of the run plays.
+/// Returns whether the headline gives the verdict. It stays while the rest of the run plays. A held run gets one
+/// only for a violation, since the user is delaying its progress.
 pub(crate) fn shows_verdict(model: &Model) -> bool {
+    if hold::is_held(model) {
+        return properties(model).iter().any(Property::is_harmful);
+    }
     is_at_verdict(model) || model.is_moving() && stop(model).is_some_and(|stop| stop <= model.shown_now())
 }
 
@@ -74,12 +78,17 @@ pub(crate) fn reported_violation(model: &Model) -> Option<EventId> {
 /// Words the verdict on a harmless violation, beginning with what the defence has saved.
 pub(super) fn harmless(model: &Model, property: &Property) -> Option<String> {
     let verdict = say!("protocol.harmless", name = property.name);
-    let sentences = match current(model)?.report(Some(property), &model.spec(), model.engine()) {
+    let (open, run) = (current(model)?, model.spec());
+    let sentences = match open.report(Some(property), &run, model.engine()) {
         Some((_, saved)) => [saved, say!("caption.sentence", what = verdict)],
-        None => [
-            say!("protocol.preserved", name = property.preserved?),
-            say!("protocol.with-detail", verdict, detail = property.detail),
-        ],
+        None => {
+            let detail =
+                open.explanation(property, &run, model.engine()).unwrap_or_else(|| property.detail.clone());
+            [
+                say!("protocol.preserved", name = property.preserved?),
+                say!("protocol.with-detail", verdict, detail),
+            ]
+        }
     };
     Some(sentences.join(" "))
 }

@@ -6,6 +6,7 @@ use lightcone_engine::base::EventId;
 
 use super::{NARROW, Preview, leases, length, merges, quorums, routine};
 use crate::Model;
+use crate::logic::lab::rules;
 
 impl Preview {
     /// Adds the colours and remarks that show how the protocol works, and drops routine labels.
@@ -34,11 +35,18 @@ impl Preview {
                 leases::label_expiry(model.engine(), lock, &shown, light);
             }
         }
-        if has_room && !is_narrow && !view.shows("stamps") {
-            merges::label_latest(model.engine(), &staging.key_states, &shown, light);
+        if has_room && !view.shows("stamps") {
+            merges::label_latest(model.engine(), &staging.key_states, &shown, is_narrow, light);
         }
-        if has_room && !is_narrow {
+        if has_room {
             quorums::label_version(trace, light);
+        }
+        if view.speaks {
+            for event in trace.events().filter(|it| !self.filter.hides(*it)) {
+                if let Some(command) = rules::command(model, event) {
+                    light.commands.insert(event, command);
+                }
+            }
         }
         if !view.is_export {
             routine::label_only_first(model.engine(), &lanes.labelled_first, &shown, view, light);

@@ -1,7 +1,7 @@
 //! Turns a protocol's cards back to the moment on screen, and chooses the cards and rows that a small picture keeps.
 //!
 //! A sentence is about the row that its scenario or its key event's label names, or else about the one that its node
-//! changed last. That row is kept first, on every card that has it.
+//! changed last. That row is kept first, on every card that has it. Only a log that the user has typed precedes it.
 
 use std::cmp::Reverse;
 
@@ -78,9 +78,11 @@ impl Cards {
         });
         let named = named.map(|(_, row)| translate_formatted(lightcone_engine::label(row)).into_owned());
         let topic = named.or(topic);
+        let has_given_disks = model.session.spec().dials().has_given_disks();
         for card in &mut staging.cards {
             let key = |index: usize| {
                 (
+                    !(has_given_disks && matches!(card.rows[index].widget, Widget::Log(_))),
                     Some(&card.rows[index].label) != topic.as_ref(),
                     self.staleness(card.node, index, events),
                     index,

@@ -23,12 +23,17 @@ const MAX_SCENARIO_COST: usize = 12;
 /// Maximum number of columns around a key event in a narrow picture.
 const MAX_NARROW_COLUMNS: usize = 5;
 
+/// The fraction of a held run's axis that is kept free for the messages in flight, in a wide and in a narrow picture.
+const FREE_FRACTION: (f64, f64) = (0.22, 0.34);
+
 /// The visible part of a run.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Framing {
     pub window: Window,
     /// The intervals within the window that are dimmed and compressed.
     pub dimmed: Vec<Range<TrueTime>>,
+    /// The length of the window's end that is kept free for the messages in flight, in nanoseconds.
+    pub room: f64,
 }
 
 /// The times that determine how a run is framed.
@@ -117,6 +122,20 @@ impl Outline {
         self.around(&anchors, capacity, end)
     }
 
+    /// Frames the latest columns up to the time `now` of a run that is held at its end. The first few fill the picture
+    /// from its start.
+    pub(super) fn held(&self, now: TrueTime, space: Space) -> Framing {
+        let free = if space.is_narrow { FREE_FRACTION.1 } else { FREE_FRACTION.0 };
+        let count = self.columns.len();
+        let first = count.saturating_sub(space.columns).min(self.columns_before(now).saturating_sub(1));
+        let from = self.start_of(first).0 as f64;
+        let to = self.columns.get(first + space.columns).map_or(self.end, |at| *at).max(now).0 as f64;
+        let length = if to > from { to - from } else { MIN_LENGTH };
+        let used = (2.0 * (count + 1) as f64 / (space.columns + 2) as f64).min(1.0) * (1.0 - free);
+        let room = length / used - length;
+        Framing { window: Window::new(from, from + length + room), dimmed: Vec::new(), room }
+    }
+
     /// Frames the whole run, of which `now` is the displayed time.
     pub(super) fn whole(&self, now: TrueTime) -> Framing {
         Framing::between(TrueTime::ZERO, self.end.max(now))
@@ -193,7 +212,7 @@ impl Outline {
 impl Framing {
     fn between(from: TrueTime, to: TrueTime) -> Self {
         let [from, to] = [from, to].map(|time| time.0 as f64);
-        Self { window: Window::new(from, to.max(from + MIN_LENGTH)), dimmed: Vec::new() }
+        Self { window: Window::new(from, to.max(from + MIN_LENGTH)), dimmed: Vec::new(), room: 0.0 }
     }
 
     /// Returns whether events at the time `at` are neither dimmed nor before the window.

@@ -7,7 +7,13 @@ use lightcone_words::say;
 
 /// Labels the latest arrival among the events `shown` with the two vectors that it merged, and the result. An arrival
 /// that the node ignored gets no label.
-pub(super) fn label_latest(engine: &Engine, states: &[KeyState], shown: &[EventId], light: &mut Spotlight) {
+pub(super) fn label_latest(
+    engine: &Engine,
+    states: &[KeyState],
+    shown: &[EventId],
+    is_narrow: bool,
+    light: &mut Spotlight,
+) {
     let trace = engine.trace();
     let Some(&event) = shown.iter().rfind(|it| trace.kind(**it) == EventKind::Receive) else { return };
     let band_before = |end: usize| {
@@ -20,7 +26,8 @@ pub(super) fn label_latest(engine: &Engine, states: &[KeyState], shown: &[EventI
         && own.len() == theirs.len()
         && own.iter().zip(&theirs).map(|(one, other)| one.max(other)).eq(&merged)
     {
-        let [own, theirs, merged] = [own, theirs, merged].map(|it| format!("{it:?}"));
+        let comma = if is_narrow { "," } else { ", " };
+        let [own, theirs, merged] = [own, theirs, merged].map(|it| format!("{it:?}").replace(", ", comma));
         light.tags.entry(event).or_insert_with(|| say!("crdt.merge", own, theirs, merged));
     }
 }

@@ -33,7 +33,7 @@ pub(super) fn label(trace: &Trace, light: &mut Spotlight) {
 }
 
 /// Labels the first write with the origin of its version, if the client took that from its clock instead of asking the
-/// replicas. Does nothing until a replica has acknowledged a write.
+/// replicas. Does nothing until a replica has acknowledged a write, or if the first write is that of an edited disk.
 pub(super) fn label_version(trace: &Trace, light: &mut Spotlight) {
     let Some(write) = trace.notes().find(|it| it.kind == NoteKind::Write) else { return };
     let is_sent = |it: &EventId| trace.node(*it) == write.node && trace.kind(*it) == EventKind::Send;

@@ -44,6 +44,8 @@ impl SharedAxis {
         let now = if protocol::is_at_verdict(model) { outline.end } else { model.shown_now() };
         let framing = if view.is_export {
             outline.whole(now)
+        } else if current.preview.is_held() && pinned.preview.is_held() {
+            outline.held(now, space(model, view))
         } else {
             outline.framing(now, space(model, view), &[pinned.evidence(), current.evidence()].concat())
         };
@@ -66,7 +68,7 @@ impl SharedAxis {
     /// Returns the axis as it is drawn in `frame`, after any animation, panning and spacing of timestamps.
     pub(in crate::presentation::picture) fn as_drawn(&self, frame: &Frame, is_chosen: bool) -> Self {
         let dimmed = if is_chosen { Vec::new() } else { self.framing.dimmed.clone() };
-        Self { framing: Framing { window: frame.window, dimmed }, scale: Some(frame.folds) }
+        Self { framing: Framing { window: frame.window, dimmed, room: 0.0 }, scale: Some(frame.folds) }
     }
 }
 

@@ -7,7 +7,7 @@ use std::ops::Range;
 use lightcone_course::protocols::{BandValue, Lanes, SnapshotRows, buffered, row_value};
 use lightcone_diagram::{Hold, KeyState, Snapshot, Spotlight, Staging};
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::{Engine, NodeCard, Trace};
+use lightcone_engine::sim::{Engine, EntryState, NodeCard, Trace, Widget};
 use lightcone_words::say;
 
 use crate::Model;
@@ -26,6 +26,8 @@ pub(crate) struct StateHistory {
     holds: Vec<((usize, u32), Hold)>,
     /// The amount that the nodes hold at the start, which a snapshot must add up to.
     initial_total: i64,
+    /// Whether the bands include the logs. A phone shows only one card, but typed logs must all be visible.
+    shows_logs: bool,
 }
 
 impl StateHistory {
@@ -57,6 +59,7 @@ impl StateHistory {
             records: Vec::new(),
             holds: Vec::new(),
             initial_total: lanes.snapshot.map_or(0, held),
+            shows_logs: model.session.spec().dials().has_given_disks(),
             engine,
         };
         history.note_changes(lanes, 0);
@@ -74,7 +77,12 @@ impl StateHistory {
                 continue;
             }
             let card = self.engine.card_of(node);
-            let value = lanes.band(trace.name(node), &card);
+            let mut value = lanes.band(trace.name(node), &card);
+            if self.shows_logs
+                && let Some(terms) = log_terms(&card)
+            {
+                value.parts.insert(0, (say!("disks.band", terms), terms));
+            }
             if value != *latest {
                 let (labels, colour) = (labels(&value, latest), value.colour);
                 self.changes.push(KeyState { node, at: trace.now(), events: events.clone(), labels, colour });
@@ -121,6 +129,18 @@ fn note_holds(
         waiting.retain(|it| it != message);
     }
     holds.extend(waiting.into_iter().map(|it| (it, Hold { node, arrival: events.clone(), release: None })));
+}
+
+/// Lists the terms of the entries in the log on `card`. Returns `None` if it has no entries.
+fn log_terms(card: &NodeCard) -> Option<String> {
+    let mut terms = Vec::new();
+    for row in &card.rows {
+        if let Widget::Log(entries) = &row.widget {
+            let kept = entries.iter().filter(|entry| entry.state != EntryState::Overwritten);
+            terms.extend(kept.map(|entry| entry.term.to_string()));
+        }
+    }
+    (!terms.is_empty()).then(|| terms.join(" "))
 }
 
 /// Returns the forms of a band's label: all its parts, the last that differs from `before`, and that part's value.

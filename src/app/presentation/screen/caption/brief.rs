@@ -3,7 +3,7 @@
 use lightcone_diagram::defended::{self, Rejection};
 use lightcone_diagram::words::{altered, carried};
 use lightcone_engine::base::{EventId, MessageId, NodeId};
-use lightcone_engine::sim::{EventKind, NodeStatus};
+use lightcone_engine::sim::{EventKind, NodeStatus, RESTART_WITHOUT_DISK};
 use lightcone_faults::{defences, fates};
 use lightcone_words::say;
 
@@ -132,6 +132,7 @@ fn sentence(model: &Model, event: EventId, label: &str) -> String {
             say!("caption.person-stops", name)
         }
         (EventKind::Crash, _) => say!("said.crashes-and-loses-its", name),
+        (EventKind::Restart, _) if trace.label(event) == RESTART_WITHOUT_DISK => say!("caption.wiped", name),
         (EventKind::Restart, _) => say!("caption.restarts", name),
         (EventKind::Pause, _) => say!("said.is-paused-and-does", name),
         (EventKind::Resume, _) => say!("caption.resumes", name),

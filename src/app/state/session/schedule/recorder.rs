@@ -4,6 +4,8 @@
 //! the turn, and rewinds if an intervention should have preceded it. An [`Anchor::Near`] is not that exact, so it
 //! needs no rewinding, and the caller can take the turns one at a time.
 
+mod chain;
+
 use std::ops::ControlFlow;
 
 use lightcone_course::scenes::RunSpec;
@@ -114,6 +116,9 @@ fn record(mut schedule: Schedule, run: &RunSpec) -> Recorded {
             ControlFlow::Continue(()) => {
                 missing.extend(recorder.missing);
                 missing.dedup();
+                if schedule.interventions.iter().any(|it| it.chain_start.is_some()) {
+                    chain::abridge(&mut missing);
+                }
                 return Recorded {
                     tape: recorder.run.engine().tape().clone(),
                     added: recorder.added,
@@ -125,7 +130,14 @@ fn record(mut schedule: Schedule, run: &RunSpec) -> Recorded {
                 (intervention.at, intervention.anchor) = (at, Anchor::Time(turns));
             }
             ControlFlow::Break(Retry::NotFound(index)) => {
-                if !schedule.interventions[index].loosen() {
+                let intervention = &mut schedule.interventions[index];
+                if intervention.loosen() {
+                    continue;
+                }
+                // An action by hand was not chosen at its event, which merely came last before it.
+                if intervention.chain_start.is_some() && matches!(intervention.anchor, Anchor::After(_)) {
+                    intervention.anchor = Anchor::Time(0);
+                } else {
                     missing.push(schedule.interventions.remove(index).explain_absence());
                 }
             }
@@ -176,9 +188,15 @@ impl Recorder {
     }
 
     fn apply_due(&mut self) {
-        while let Some(place) = (0..self.pending.len()).find(|place| self.is_due(*place)) {
+        // An action by hand lets time pass, so the others precede it.
+        while let Some(place) = self.first_due(false).or_else(|| self.first_due(true)) {
             self.apply(place);
         }
+    }
+
+    fn first_due(&mut self, is_by_hand: bool) -> Option<usize> {
+        (0..self.pending.len())
+            .find(|place| self.pending[*place].1.chain_start.is_some() == is_by_hand && self.is_due(*place))
     }
 
     fn apply_all(&mut self) -> ControlFlow<Retry> {
@@ -207,14 +225,18 @@ impl Recorder {
         }
     }
 
-    /// Returns whether the pending intervention at `place` is a repair whose fault has not happened yet.
+    /// Returns whether the pending intervention at `place` is a repair whose fault has not happened yet, or an action
+    /// by hand whose predecessor has not.
     fn is_waiting(&self, place: usize) -> bool {
-        self.pending[..place].iter().any(|(_, earlier)| repairs(&self.pending[place].1.act, &earlier.act))
+        let own = &self.pending[place].1;
+        self.pending[..place].iter().any(|(_, earlier)| {
+            repairs(&own.act, &earlier.act) || own.chain_start.is_some() && earlier.chain_start.is_some()
+        })
     }
 
     fn is_due(&mut self, place: usize) -> bool {
         let (engine, intervention) = (self.run.engine(), &mut self.pending[place].1);
-        let (now, at) = (engine.now(), intervention.at);
+        let (now, at) = (engine.now(), intervention.due_at());
         let has_come = match &mut intervention.anchor {
             &mut Anchor::Near(turns) => {
                 return intervention
@@ -235,10 +257,10 @@ impl Recorder {
         let now = self.run.engine().now();
         let is_overdue = |place: &usize| {
             let intervention = &self.pending[*place].1;
-            let is_passed = !has_stepped || now > intervention.at;
+            let is_passed = !has_stepped || now > intervention.due_at();
             matches!(intervention.anchor, Anchor::Time(_)) && is_passed && !self.is_waiting(*place)
         };
-        (0..self.pending.len()).filter(is_overdue).min_by_key(|place| self.pending[*place].1.at)
+        (0..self.pending.len()).filter(is_overdue).min_by_key(|place| self.pending[*place].1.due_at())
     }
 
     /// Returns an intervention that must precede an event of the last turn.
@@ -308,6 +330,9 @@ impl Recorder {
 
     fn apply(&mut self, place: usize) {
         let (index, mut intervention) = self.pending.remove(place);
+        if intervention.chain_start.is_some() {
+            return self.apply_by_hand(intervention);
+        }
         if matches!(intervention.anchor, Anchor::Time(_)) {
             self.pin(intervention.at);
         }
@@ -324,14 +349,16 @@ impl Recorder {
             intervention.anchor = Anchor::Arrival;
             return self.pending.insert(place, (index, intervention));
         }
-        if let Act::SetClock(_, reading) = &mut act {
-            // The clock keeps its offset from true time.
-            *reading = WallReading(reading.0 + engine.now().0 as i64 - intervention.at.0 as i64);
-        }
+        intervention.keep_clock_offset(&mut act, engine.now());
         let message = target_of(&mut act).and_then(|name| message_named(engine.trace(), *name));
         if let Some(message) = message.filter(|_| engine.check(&act).is_err()) {
             return self.missing.push(explain_refusal(engine, message));
         }
+        self.record_act(&intervention, act);
+    }
+
+    /// Applies `act` for `intervention`, or notes why that is impossible.
+    fn record_act(&mut self, intervention: &Intervention, act: Act) {
         match self.run.act(&act) {
             Ok(()) if intervention.index.is_none() => self.added = Some((self.run.position(), act)),
             Ok(()) => {}
@@ -404,6 +431,18 @@ const fn changes_status(act: &Act) -> bool {
 }
 
 impl Intervention {
+    /// Returns the time for which an [`Anchor::Time`] waits.
+    fn due_at(&self) -> TrueTime {
+        self.chain_start.unwrap_or(self.at)
+    }
+
+    /// Adjusts `act` so that a clock that it sets at the time `now` gets the same offset from true time as before.
+    const fn keep_clock_offset(&self, act: &mut Act, now: TrueTime) {
+        if let Act::SetClock(_, reading) = act {
+            *reading = WallReading(reading.0 + now.0 as i64 - self.at.0 as i64);
+        }
+    }
+
     fn tracked(&mut self) -> impl Iterator<Item = &mut TrackedEvent> {
         let anchor = match &mut self.anchor {
             Anchor::After(event) | Anchor::Before(event) | Anchor::Overtaking(event) => Some(event),

@@ -77,6 +77,10 @@ impl Layout {
 
 fn straight(sizes: &[usize], rows: f64, size: (f64, f64)) -> Plan {
     let (across, down) = (in_columns(sizes, rows, size), in_rows(sizes, rows, size));
+    // A middle column has the state below each node, which leaves a long one with tiny discs.
+    if sizes.len() == 3 && sizes[1] > 4 {
+        return down;
+    }
     // A wide stage changes height between a beat and its step, and that must not change the orientation.
     if size.0 >= NARROW.max(size.1) || 1.15 * across.radius >= down.radius { across } else { down }
 }

@@ -1,0 +1,78 @@
+//! Records the actions that the user has ordered by hand.
+
+use lightcone_diagram::words::{carried, without_margin};
+use lightcone_engine::sim::{Act, MessageState, NodeStatus};
+use lightcone_words::say;
+
+use super::super::by_hand::{MARK, can_arrive_next, has_own_turn, next_time};
+use super::super::{Anchor, Intervention};
+use super::{Recorder, explain_refusal};
+use crate::state::session::message_named;
+
+/// The number of removed actions that are named. One change can remove a whole chain.
+const MAX_NAMED: usize = 2;
+
+/// Replaces all but the first sentences about removed actions by their number.
+pub(super) fn abridge(missing: &mut Vec<String>) {
+    if missing.len() > MAX_NAMED + 1 {
+        let n = missing.drain(MAX_NAMED..).count();
+        missing.push(say!("receive.more-removed", n));
+    }
+}
+
+impl Recorder {
+    /// Lets a moment pass, applies the action, and takes the turn in which its node handles it.
+    pub(super) fn apply_by_hand(&mut self, mut intervention: Intervention) {
+        let Some(mut act) = intervention.retargeted(self.run.engine().trace()) else {
+            return self.missing.push(intervention.explain_absence());
+        };
+        if let Act::Deliver(name) = act
+            && let engine = self.run.engine()
+            && let Some(message) = message_named(engine.trace(), name)
+            && !can_arrive_next(engine, name)
+        {
+            let (label, at) = (carried(engine, message), without_margin(intervention.at));
+            return self.missing.push(match engine.trace().state(message) {
+                MessageState::InFlight => say!("receive.impossible", label, at),
+                MessageState::Lost | MessageState::Arrived => explain_refusal(engine, message),
+            });
+        }
+        if self.run.engine().check(&act).is_err() {
+            return self.record_act(&intervention, act);
+        }
+        let now = self.run.engine().now();
+        let is_early = matches!(intervention.anchor, Anchor::Time(_)) && now < intervention.due_at();
+        let at = if is_early { intervention.due_at() } else { next_time(self.run.engine()) };
+        if now < at && self.run.act(&Act::Idle(at)).is_ok() {
+            while self.run.engine().now() < at && self.run.step().is_ok() {}
+        }
+        intervention.keep_clock_offset(&mut act, at);
+
+        let before = self.run.position();
+        self.mark_and_handle(&intervention, &act);
+        // A change of the clock precedes the event that it is tied to.
+        if self.preceding().is_some() {
+            let mut due = Vec::new();
+            while let Some(place) = self.preceding() {
+                due.push(self.pending.remove(place));
+            }
+            self.rewind(before);
+            for earlier in due {
+                self.pending.insert(0, earlier);
+                self.apply(0);
+            }
+            self.mark_and_handle(&intervention, &act);
+        }
+    }
+
+    fn mark_and_handle(&mut self, intervention: &Intervention, act: &Act) {
+        let engine = self.run.engine();
+        // A paused node has no turn in which to handle its input.
+        let is_paused = matches!(act, Act::Order { node, .. } | Act::Timeout(node) if engine.status(*node) != NodeStatus::Up);
+        let is_marked = !is_paused && engine.check(act).is_ok() && self.run.act(&MARK).is_ok();
+        self.record_act(intervention, act.clone());
+        if is_marked && has_own_turn(act) {
+            let _ = self.run.step();
+        }
+    }
+}

@@ -1,0 +1,33 @@
+/*! Tests composing a run by hand on a phone. Native tests check the menus' entries and the order of the deliveries. */
+
+import assert from "node:assert/strict";
+import { pageTest } from "./harness.mjs";
+import { outOfSight } from "./sight.mjs";
+import { button, eventually } from "./words.mjs";
+
+const PHONE = { guided: true, calm: true, touch: true, hash: "#home/causal-broadcast", waitFor: ".properties", viewport: { width: 390, height: 664 } };
+
+pageTest("two commands in an empty run are concurrent, and a reload keeps the chosen delivery", PHONE, async ({ page }) => {
+  const openMenu = (node) => button(page, `Actions for ${node}…`).tap();
+  const item = (name) => page.getByRole("menuitem", { name });
+  const reports = (text) => eventually.match(() => page.locator(".stage-effect").innerText(), text);
+  assert.deepEqual(await outOfSight(page, [".transport", ".to-empty", "#what-if"]), []);
+  await button(page, "Empty run").tap();
+  for (const [node, command] of [["Kourou", "Broadcast target 1"], ["Svalbard", "Broadcast target 2"]]) {
+    await openMenu(node);
+    await item(command).tap();
+    await reports(new RegExp(`You gave ${node} the command “${command}”`));
+  }
+  await openMenu("Vega");
+  await eventually.equal(() => item(/^Receive/).count(), 2);
+  const before = page.url();
+  await item(/^Receive .* from Svalbard/).tap();
+  await reports(/^You delivered/);
+  await eventually.ok(() => page.url() !== before);
+
+  await page.reload();
+  await openMenu("Vega");
+  await item(/^Receive .* from Kourou/).waitFor();
+  assert.equal(await item(/^Receive/).count(), 1);
+  assert.equal(await button(page, "Empty run").getAttribute("aria-current"), "true");
+});
