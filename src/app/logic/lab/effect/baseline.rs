@@ -2,7 +2,7 @@
 //! the Lab states.
 
 use lightcone_course::scenes::RunSpec;
-use lightcone_engine::sim::Settings;
+use lightcone_engine::sim::{Act, Settings};
 use lightcone_faults::ids::LATENCY;
 
 use crate::Model;
@@ -65,7 +65,14 @@ fn simulate(model: &Model, variant: Variant) -> Option<Ending> {
 
 fn without_actions(model: &Model, mut run: RunSpec) -> Option<Ending> {
     let protocol = protocol::current(model)?;
-    run.tape = protocol.run.spec.tape.clone();
+    run.tape = if protocol::empty::is_on(model) {
+        // The user's commands are the workload, without which there is nothing to compare.
+        let mut schedule = model.schedule();
+        schedule.interventions.retain(|it| matches!(it.act, Act::Order { .. } | Act::Timeout(_)));
+        schedule.record(&run).tape
+    } else {
+        protocol.run.spec.tape.clone()
+    };
     let end = protocol.end(&run);
     Some(Ending::of(protocol, &run, protocol::record_until(&run, end).engine(), end))
 }

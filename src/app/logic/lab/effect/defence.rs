@@ -173,7 +173,15 @@ impl Work<'_> {
             _ => None,
         };
         let clauses = Vec::from_iter(self.defence.action.iter().filter_map(clause));
-        (!clauses.is_empty()).then(|| clauses.join(", "))
+        if clauses.is_empty() {
+            return None;
+        }
+        let action = clauses.join(", ");
+        // The simulated connection survives a bad tag, and a reader could take it for TLS.
+        if self.defence.id == "tcp" && self.times(fates::BAD_TAG) > 0 {
+            return Some(say!("defence.unlike-tls", action));
+        }
+        Some(action)
     }
 
     fn costs(&self) -> Vec<String> {
