@@ -5,7 +5,7 @@
 use std::ops::{Range, RangeInclusive};
 
 use lightcone_course::lesson::read_setting;
-use lightcone_course::scenes::RunSpec;
+use lightcone_course::scenes::{RunSpec, given_disks, struck};
 use lightcone_diagram::Theme;
 use lightcone_engine::base::Seed;
 use lightcone_engine::clocks::{self, ClockEntry};
@@ -77,6 +77,7 @@ pub(crate) fn with_options(
         }
     }
     spec.set(base.overlaid(&settings)).map_err(|bad| CliError::Refused(format!("--assume: {bad}")))?;
+    spec.check_limits().map_err(|bad| CliError::Refused(format!("--dial: {bad}")))?;
     Ok(spec)
 }
 
@@ -140,6 +141,12 @@ fn dial_value<'t>(spec: &RunSpec, text: &'t str) -> Result<(&'t str, i64), CliEr
             "--dial: {text:?} has no value; write ID.DIAL=VALUE, such as reliable.loss=7%"
         )));
     };
+    if given_disks::node_of(name).or(struck::safeguard_of(name)).is_some() {
+        let parsed = spec.find_dial(name).and_then(|(owner, dial)| given_disks::parse(dial, owner, value));
+        return parsed
+            .map(|number| (name, number))
+            .map_err(|bad| CliError::Refused(format!("--dial: {bad}")));
+    }
     let (owner, dial) = spec.find_dial(name).map_err(|_| names::unknown_dial(spec, name))?;
     if let (Unit::Share, Ok(number @ 1..=100)) = (dial.unit, value.trim().parse::<u8>()) {
         return Err(CliError::Refused(format!(

@@ -19,6 +19,7 @@ mod properties;
 mod released;
 pub mod rules;
 mod scenarios;
+pub mod search;
 mod starts;
 pub mod task;
 pub mod texts;
@@ -26,6 +27,7 @@ pub mod texts;
 use std::sync::Arc;
 
 pub use self::aim::{Aim, unaffected_majority};
+pub use self::checks::provide_observations;
 pub use self::commands::Command;
 pub use self::composing::Offer;
 pub use self::cost::Cost;

@@ -28,6 +28,8 @@ mod players;
 mod playground;
 mod practice;
 mod proofs;
+mod protocol_search;
+mod quorum_store;
 mod raft;
 mod remedies;
 mod rules;

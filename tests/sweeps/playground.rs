@@ -151,8 +151,16 @@ fn use_control(model: &mut Model, control: u64, random: &mut Draw) -> Option<()>
             let fault = pick(random, faults::ALL)?.id;
             fit::flip(model, fault, !model.settings().assume[fault]);
         }
-        3 => actions::apply(model, &[Act::Crash(pick(random, actions::crashable(model))?)]),
-        4 => actions::apply(model, &[Act::Restart(pick(random, actions::restartable(model))?)]),
+        3 => {
+            let mut nodes = actions::shown_nodes(model);
+            nodes.retain(|node| model.engine().check(&Act::Crash(*node)).is_ok());
+            actions::apply(model, &[Act::Crash(pick(random, nodes)?)]);
+        }
+        4 => {
+            let repairs = actions::named_repairs(model).into_iter().map(|(_, act)| act);
+            let restart = pick(random, repairs.filter(|act| matches!(act, Act::Restart(_))))?;
+            actions::apply(model, &[restart]);
+        }
         5 => {
             let group = pick(random, partition::groups(model))?;
             partition::begin(model, Act::Partition { group, one_way: false });

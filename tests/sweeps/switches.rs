@@ -47,6 +47,7 @@ fn run_and_show(scene: &'static Scene, broken: &[&str], round: u8) {
     let mut link = Model::new(scene).link_unhashed();
     link.spec.seed.0 += u64::from(round);
     link.spec.set(settings).expect("valid settings");
+    link.spec.clamp_dials();
     let mut model = Model::new(scene);
     model.dispatch(Msg::Open(link.write()));
     assert!(broken.iter().all(|id| !model.spec().all_settings().assume[*id]), "the faults are enabled");

@@ -4,7 +4,7 @@ use std::io::{self, Write};
 use std::sync::Arc;
 
 use lightcone_app::Link;
-use lightcone_app::lab::address;
+use lightcone_app::lab::{address, disks, safeguards};
 use lightcone_app::route::{ProtocolRoute, ProtocolRun};
 use lightcone_course::protocols::{Property, Protocol};
 use lightcone_course::scenes::{RunSpec, Verdict};
@@ -61,14 +61,32 @@ impl ProtocolReport {
         }
         let why = if self.is_over(engine) { "The Lab stops the run here." } else { CAN_CONTINUE };
         write_totals(&link.spec, engine, why, out)?;
-        for property in self.properties(&link.spec, engine) {
-            let place = event(&property).map(|event| format!(" at {event}")).unwrap_or_default();
+        if let Some(note) = disks::note_on(&self.protocol, &link.spec, false) {
+            writeln!(out, "{note}")?;
+        }
+        let (struck, properties) =
+            (safeguards::struck_in(&self.protocol, &link.spec), self.properties(&link.spec, engine));
+        for safeguard in &struck {
+            writeln!(out, "struck out: {} ({})", safeguard.title, safeguard.id)?;
+        }
+        let mut blame = None;
+        if properties.iter().any(|it| it.is_harmful() || it.is_blocked) {
+            let protected = safeguards::protected(&self.protocol, &link.spec, &struck);
+            blame = safeguards::blame(&properties, &struck, &protected);
+        }
+        for property in &properties {
+            let place = event(property).map(|event| format!(" at {event}")).unwrap_or_default();
             let text = match property.detail.as_str() {
                 "" => property.says.to_owned(),
                 // The detail may contain the names in a user's drawing.
                 detail => format!("{}.", printable(detail)),
             };
-            writeln!(out, "{}{place}: {}: {text}", verdict(&property), property.name)?;
+            writeln!(out, "{}{place}: {}: {text}", verdict(property), property.name)?;
+            if let Some((blamed, sentence)) = blame
+                && blamed.id == property.id
+            {
+                writeln!(out, "{sentence}")?;
+            }
         }
         let run = Some(ProtocolRun::Link(link.write().trim_start_matches('#').to_owned()));
         let route = ProtocolRoute { run, title: self.title.clone(), ..ProtocolRoute::bare(heading.id) };

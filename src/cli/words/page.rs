@@ -7,7 +7,6 @@
 use lightcone_analysis::practice::Kind;
 use lightcone_app::next::{Learner, PathItem};
 use lightcone_app::practice::entry_points::{KINDS, PUZZLES};
-use lightcone_app::task_link;
 use lightcone_course::lesson::{Lesson, syllabus};
 use lightcone_course::protocols;
 
@@ -97,10 +96,11 @@ pub(super) fn patterns(lesson: &Lesson) -> Vec<String> {
         let mut add = |is_needed: bool, patterns: &str| all.extend(is_needed.then(|| patterns.to_owned()));
         add(!step.text.choices.is_empty(), QUESTION);
         add(step.exercise.is_some() || step.task.problem().is_some(), "figure.open");
-        if let Some(task) = step.task.protocol() {
-            let id = task.protocol.heading.id;
+        if step.task.protocol().is_some() {
             add(true, PROTOCOL_TASK);
-            add(task_link::BUILT_IN.contains(&lesson.id), &format!("built-in-task.{id} built-in-task.{id}."));
+            if let Some(area) = protocols::texts::task_area(lesson.id) {
+                add(true, &format!("{area} {area}."));
+            }
         }
         if let Some(spec) = step.task.puzzle() {
             add(true, PUZZLE);

@@ -29,6 +29,7 @@ mod requests;
 mod snapshot;
 
 use lightcone_engine::base::{EventId, NodeId};
+use lightcone_engine::late;
 use lightcone_engine::sim::{EventKind, NodeStatus, Note, Role};
 use lightcone_words::{say, translate};
 
@@ -64,12 +65,18 @@ macro_rules! tables {
     ($($module:ident),*) => {
         pub(super) const PROPERTIES: &[&[(&str, Check)]] = &[$($module::TABLE.properties),*];
         const MILESTONES: &[&[Milestone]] = &[$($module::TABLE.milestones),*];
-        pub(super) const OBSERVATIONS: &[&[(&str, Observation)]] =
+        const ALL_OBSERVATIONS: &[&[(&str, Observation)]] =
             &[observations::GENERAL, $($module::TABLE.observations),*];
     };
 }
 
 tables!(requests, failover, ntp, broadcast, gossip, snapshot, lease, operations, crdt, commit, paxos, raft);
+
+late! {
+    /// The observations load with the Lab, because only its sentences need them.
+    pub(super) const OBSERVATIONS: Late<&'static [&'static [(&'static str, Observation)]]> = ALL_OBSERVATIONS;
+    pub fn provide_observations;
+}
 
 /// Looks up `name` in [`PROPERTIES`] or [`OBSERVATIONS`].
 pub(super) fn find<T: Copy>(tables: &[&[(&str, T)]], name: &str) -> Option<T> {

@@ -1,9 +1,11 @@
 //! The buttons that are specific to a protocol, such as *Write* and *Pause*.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Act, Engine, NoteKind, ScriptStep};
+use lightcone_programs::ledger::split_payment;
+use lightcone_programs::store::KEEPS;
 use lightcone_words::translate;
 
 use super::Protocol;
@@ -80,14 +82,46 @@ impl CommandSpec {
     }
 }
 
+/// Returns the argument for a new command `name`. It skips the values on edited disks, so that a read shows which write
+/// it has seen.
+pub(super) fn next_value(engine: &Engine, name: &str) -> u64 {
+    let (trace, mut value) = (engine.trace(), above_all_values(engine, name));
+    let at_start = || trace.events().take_while(|it| trace.at(*it).0 == 0);
+    while at_start()
+        .any(|it| trace.label_word(it) == KEEPS && trace.label_number(it).map(u64::from) == Some(value))
+    {
+        value += 1;
+    }
+    value
+}
+
 /// Returns a number above every value written so far, and above every argument that the script or the user
 /// gives to the command `name`.
-pub(super) fn next_value(engine: &Engine, name: &str) -> u64 {
+fn above_all_values(engine: &Engine, name: &str) -> u64 {
     // Later commands count too, since a new one may be inserted before them.
     let recorded = engine.tape().actions().iter().filter_map(|it| number_of(&it.act, name));
     let written =
         engine.trace().notes().filter(|note| note.kind == NoteKind::Write).filter_map(|note| note.number);
     recorded.chain(written.map(u64::from)).fold(last_scripted(engine, name), u64::max).saturating_add(1)
+}
+
+/// Returns the amounts that no command of the script or the user has, with the round ones first.
+pub(super) fn unused_amounts(engine: &Engine) -> Vec<u64> {
+    let mut amounts = vec![20, 10, 30, 15, 25, 5];
+    amounts.extend((1..50).filter(|it| it % 5 != 0));
+    for action in engine.tape().actions() {
+        if let Act::Order { number, .. } = action.act {
+            amounts.retain(|it| *it != number);
+        }
+    }
+    let amounts = RefCell::new(amounts);
+    engine.setup().script.clone().retain(|step| {
+        if let ScriptStep::Order(_, order) = step {
+            amounts.borrow_mut().retain(|it| *it != u64::from(split_payment(order.number).1));
+        }
+        true
+    });
+    amounts.into_inner()
 }
 
 /// Returns the greatest argument that the script gives to the command `name`, or 0.

@@ -2,11 +2,11 @@
 //! tests of edited disks.
 
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::{Act, Engine, Order, Settings};
+use lightcone_engine::sim::{Act, Engine, EventKind, Order, Settings, Trace};
 use lightcone_words::{fill, say, translate};
 
 use super::Protocol;
-use super::commands::next_value;
+use super::commands::{next_value, unused_amounts};
 use super::conditions::{self, Condition};
 use super::lanes::node_ids;
 use crate::lesson::{Reader, read_setting};
@@ -25,8 +25,7 @@ pub struct Offer {
 #[derive(Debug, Default)]
 pub(super) struct Composing {
     commands: Vec<CommandOffer>,
-    /// The timers that *Time out* may fire, by node ID.
-    timeouts: Vec<(&'static str, &'static str)>,
+    timers: Vec<TimerOffer>,
     /// The IDs of the nodes that can restart without their disk.
     wipeable: Vec<&'static str>,
     /// The settings that make a run empty, if it can be.
@@ -40,8 +39,32 @@ struct CommandOffer {
     nodes: Vec<&'static str>,
     label: &'static str,
     what: &'static str,
-    /// The command's argument. `None` stands for a new value each time.
-    number: Option<u64>,
+    argument: Argument,
+}
+
+/// A timer that the user may fire.
+#[derive(Debug)]
+struct TimerOffer {
+    node: &'static str,
+    timer: &'static str,
+    /// The entry's English label, or `None` for *Time out*. A timer that stands for work needs its own.
+    label: Option<&'static str>,
+}
+
+/// The way in which a command's argument is chosen.
+#[derive(Clone, Copy, Debug)]
+enum Argument {
+    Fixed(u64),
+    /// `NEXT`: a new value each time.
+    Next,
+    /// `AMOUNT`: an amount that no other command has, and that the node can afford.
+    Amount,
+}
+
+impl CommandOffer {
+    fn label(&self, number: u64) -> String {
+        fill(translate(self.label), &[("n", &number.to_string())])
+    }
 }
 
 impl Composing {
@@ -56,17 +79,25 @@ impl Composing {
     ) -> Result<(), String> {
         match (key, fields) {
             ("offer", &[nodes, label, order]) => {
-                let (what, number) = match order.rsplit_once(' ') {
-                    Some((what, "NEXT")) => (what, None),
-                    Some((what, number)) if let Ok(number) = number.parse() => (what, Some(number)),
-                    _ => (order, Some(0)),
+                let (what, argument) = match order.rsplit_once(' ') {
+                    Some((what, "NEXT")) => (what, Argument::Next),
+                    Some((what, "AMOUNT")) => (what, Argument::Amount),
+                    Some((what, number)) if let Ok(number) = number.parse() => {
+                        (what, Argument::Fixed(number))
+                    }
+                    _ => (order, Argument::Fixed(0)),
                 };
-                self.commands.push(CommandOffer { nodes: node_ids(run, nodes)?, label, what, number });
+                self.commands.push(CommandOffer { nodes: node_ids(run, nodes)?, label, what, argument });
             }
             ("offer", _) => return Err("write `offer: NODE, NODE | Write x={n} | write NEXT`".to_owned()),
-            ("timeout", &[nodes, timers]) => {
+            ("timeout", &[nodes, timers] | &[nodes, timers, _]) => {
+                let label = fields.get(2).copied();
                 for node in node_ids(run, nodes)? {
-                    self.timeouts.extend(timers.split(',').map(|timer| (node, timer.trim())));
+                    self.timers.extend(timers.split(',').map(|timer| TimerOffer {
+                        node,
+                        timer: timer.trim(),
+                        label,
+                    }));
                 }
             }
             ("timeout", _) => return Err("write `timeout: NODE, NODE | TIMER, TIMER`".to_owned()),
@@ -96,18 +127,48 @@ impl Protocol {
         let Some(id) = engine.trace().names().get(node.index()) else { return Vec::new() };
         let mut offers = Vec::new();
         for command in self.composing.commands.iter().filter(|it| it.nodes.contains(&id.as_str())) {
-            let number = command.number.unwrap_or_else(|| next_value(engine, command.what));
-            if engine.would_obey(node, &Order { what: command.what.into(), number }) {
-                let label = fill(translate(command.label), &[("n", &number.to_string())]);
+            let numbers = match command.argument {
+                Argument::Fixed(number) => vec![number],
+                Argument::Next => vec![next_value(engine, command.what)],
+                Argument::Amount => unused_amounts(engine),
+            };
+            let is_obeyed =
+                |&number: &u64| engine.would_obey(node, &Order { what: command.what.into(), number });
+            if let Some(number) = numbers.into_iter().find(is_obeyed) {
+                let label = command.label(number);
                 offers.push(Offer { label, act: Act::Order { node, what: command.what.to_owned(), number } });
             }
         }
-        if engine.earliest_timer(node).is_some_and(|it| self.composing.timeouts.contains(&(id.as_str(), it)))
-        {
-            offers.push(Offer { label: say!("protocol.time-out").to_owned(), act: Act::Timeout(node) });
+        if let Some(timer) = engine.earliest_timer(node).and_then(|timer| self.timer_offer(id, timer)) {
+            let label = timer.label.map_or(say!("protocol.time-out"), translate).to_owned();
+            offers.push(Offer { label, act: Act::Timeout(node) });
         }
         offers.retain(|offer| engine.check(&offer.act).is_ok());
         offers
+    }
+
+    fn timer_offer(&self, node: &str, timer: &str) -> Option<&TimerOffer> {
+        self.composing.timers.iter().find(|it| it.node == node && it.timer == timer)
+    }
+
+    /// Returns the label under which the menu of the node with the ID `node` offers the command `what` with the argument
+    /// `number`.
+    pub fn command_label(&self, node: &str, what: &str, number: u64) -> String {
+        match self.composing.commands.iter().find(|it| it.what == what && it.nodes.contains(&node)) {
+            Some(command) => command.label(number),
+            None if number == 0 => what.to_owned(),
+            None => format!("{what} {number}"),
+        }
+    }
+
+    /// Returns the label of the entry that fired a timer of `node` just after `turn`, unless it is *Time out*.
+    pub fn timer_label(&self, trace: &Trace, node: NodeId, turn: u64) -> Option<&'static str> {
+        let event = (turn < trace.turns()).then(|| trace.turn_first(turn + 1))?;
+        if event.index() >= trace.len() || (trace.node(event), trace.kind(event)) != (node, EventKind::Timer)
+        {
+            return None;
+        }
+        self.timer_offer(trace.name(node), trace.label_word(event))?.label.map(translate)
     }
 
     /// Returns whether the node with the ID `node` can restart without its disk.

@@ -124,11 +124,13 @@ impl Lanes {
     }
 
     /// Returns what the band of the node with the ID `node` shows while the node has `card`. The band takes the
-    /// colour of its last part.
+    /// colour of the last part whose row the card has.
     pub fn band(&self, node: &str, card: &NodeCard) -> BandValue {
         let mut band = BandValue::default();
         for (_, part) in self.bands.iter().filter(|(id, _)| *id == node) {
-            band.colour = None;
+            if card.rows.iter().any(|row| row.label == *part.row) {
+                band.colour = None;
+            }
             let Some((value, colour)) = row_value(card, part.row) else { continue };
             if part.unless == Some(&value) {
                 continue;

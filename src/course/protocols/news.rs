@@ -79,8 +79,13 @@ impl Protocol {
     }
 
     /// Returns a translated clause that explains the failure of `property` better than its own detail, if any.
+    /// For a harmless violation, a sentence about what the defence did takes precedence.
     pub fn explanation(&self, property: &Property, run: &RunSpec, engine: &Engine) -> Option<String> {
-        self.report(Some(property), run, engine).map(|(_, text)| text)
+        let mut found = self.report(Some(property), run, engine);
+        if found.is_none() && property.is_harmless() {
+            found = self.latest_news(&self.news, &Evidence::new(engine, run, true), Some(property));
+        }
+        found.map(|(_, text)| text)
     }
 
     /// Returns the [`news`](Self::news), or the [`explanation`](Self::explanation) of `property`, with the event
@@ -106,7 +111,7 @@ impl Protocol {
 
     /// Returns the server that leads the highest term, if the protocol elects leaders and one is up.
     pub fn leader(&self, engine: &Engine) -> Option<NodeId> {
-        let is_current = |server: &Server| !checks::is_deposed(engine.trace(), server.term());
+        let is_current = |server: &Server| !checks::is_deposed(engine, server.term());
         leaders(engine).first().copied().filter(|node| engine.program(*node).is_some_and(is_current))
     }
 

@@ -46,7 +46,7 @@ const NO_PROPERTY: &str = "this line describes a property; move it below a `prop
 const NO_SCENARIO: &str = "this line describes a scenario; move it below a `scenario:` line";
 
 const MAX_PROPERTIES: usize = 3;
-const MAX_SETTINGS: usize = 3;
+const MAX_SETTINGS: usize = 4;
 
 /// Parses the entry `id` of a text in the format of `protocol.txt`. `program` is a sandbox program to run
 /// instead of the entry's scene. This leaks the text, and is meant for tests.

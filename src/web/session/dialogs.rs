@@ -4,6 +4,7 @@
 
 mod about;
 mod broken;
+pub(crate) mod disks;
 pub(crate) mod hand_in;
 mod help;
 pub(crate) mod lint;
@@ -66,6 +67,16 @@ pub(crate) fn dialogs(page: Page) -> Vec<El> {
             close,
             move || on_demand::EXTRAS.view(|extras| (extras.set_task)(page)),
         ),
+        // A stray tap beside the form must not discard what the user has typed.
+        sheet(
+            "disks",
+            move || {
+                open.with(|open| matches!(open, Some(Dialog::Disks(_)))) && on_demand::EXTRAS.get().is_some()
+            },
+            close,
+            move || on_demand::EXTRAS.view(|extras| (extras.disks)(page)),
+        )
+        .attr("closedby", "closerequest"),
         sheet("hand-in", is_hand_in, close_hand_in, move || {
             on_demand::EXTRAS.view(|extras| (extras.hand_in)(page))
         }),

@@ -21,14 +21,15 @@ pub(crate) mod logs;
 pub(crate) mod matrix;
 pub(crate) mod measures;
 pub(crate) mod opening;
-mod partition;
 mod pin;
 pub(crate) mod predict;
 pub(crate) mod present;
 mod properties;
 pub(crate) mod review;
 pub(crate) mod rule;
+pub(crate) mod safeguards;
 mod scenarios;
+pub(crate) mod search;
 mod settings;
 pub(crate) mod setup;
 pub(crate) mod stage_switches;
@@ -109,6 +110,7 @@ pub(crate) fn lab(page: Page, menus: Menus, frame: El) -> El {
         Some(_) => on_demand::EXTRAS.view(|extras| (extras.task)(page)),
         None => Vec::new(),
     };
+    let is_interpreted = page.part(|model| model.program().is_some());
     let bench = el("main")
         .class("bench")
         .has_by("inert", move || page.is_loading_protocol.get())
@@ -116,7 +118,11 @@ pub(crate) fn lab(page: Page, menus: Menus, frame: El) -> El {
         .shows(review)
         .shows(task_panels)
         .child(side)
-        .shows(move || Vec::from_iter(protocol_id.get().map(|_| untrack(|| settings::settings(page)))))
+        .shows(move || {
+            // A stored run that stays on the interpreter has fewer settings, until it is reset.
+            is_interpreted.get();
+            Vec::from_iter(protocol_id.get().map(|_| untrack(|| settings::settings(page))))
+        })
         .child(stage)
         .shows_if(move || !is_debris.get(), move || vec![actions::actions(page, menus), views::views(page)])
         .children([aside, tools::actions(page, has_tools)]);

@@ -10,6 +10,7 @@ use std::hint::black_box;
 
 use lightcone_analysis::outline::Outline;
 use lightcone_app::editor::Stamps;
+use lightcone_app::lab::search::Request;
 use lightcone_app::route::{ChapterRoute, Route, TeachRoute};
 use lightcone_app::{Model, export, split_points};
 use lightcone_course::lesson::Lesson;
@@ -113,6 +114,10 @@ pub(super) struct Panels {
     pub inspector: fn(Page, Menus) -> El,
     /// Builds the content of the rule panel.
     pub rule: fn(Page) -> Vec<El>,
+    /// Builds the items of the *What if…* menu.
+    pub what_if: fn(Page, &El) -> Vec<El>,
+    /// Builds the notice about the struck safeguards.
+    pub struck: fn(Page) -> Vec<El>,
     /// Builds the picture of a pinned run, and the headings of both runs.
     pub pinned: fn(Diagram) -> Vec<El>,
 }
@@ -123,6 +128,8 @@ impl Panels {
         Self {
             inspector: lab::inspector::inspector,
             rule: lab::rule::content::content,
+            what_if: lab::safeguards::content::what_if,
+            struck: lab::safeguards::content::struck,
             pinned: diagram::pinned::pinned,
         }
     }
@@ -190,6 +197,8 @@ pub(super) struct Extras {
     pub hand_in: fn(Page) -> Vec<El>,
     /// Builds the content of the *Set as task* dialog.
     pub set_task: fn(Page) -> Vec<El>,
+    /// Builds the content of the *Edit disk…* dialog.
+    pub disks: fn(Page) -> Vec<El>,
     /// Builds the content of the dialog with the linter's reports.
     pub lint: fn(Page) -> Vec<El>,
     /// Builds the content of the exercise dialog.
@@ -204,6 +213,10 @@ pub(super) struct Extras {
     pub task: fn(Page) -> Vec<El>,
     /// Builds the Lab's panels for an imported diagram.
     pub review: fn(Page) -> Vec<El>,
+    /// Runs the search that the user has asked for, and builds its progress.
+    pub search: fn(Page, Request) -> Vec<El>,
+    /// Builds the report of the last search.
+    pub search_report: fn(Page) -> Vec<El>,
     /// Builds the Lab's *Metrics* view.
     pub measures: fn(Page) -> Vec<El>,
     /// Builds the inspector's list of the run's branches.
@@ -227,6 +240,7 @@ split! { extras:
             open_files: drops::open_loaded,
             hand_in: dialogs::hand_in::sheet,
             set_task: dialogs::set_task::sheet,
+            disks: dialogs::disks::sheet,
             lint: dialogs::lint::sheet,
             exercise: exercise::sheet,
             sandbox: sandbox::panel,
@@ -234,6 +248,8 @@ split! { extras:
             puzzle: guided::puzzle_step_view,
             task: guided::task::panels,
             review: lab::review::panels,
+            search: lab::search::content::progress,
+            search_report: lab::search::content::report,
             measures: lab::measures::measures,
             history: lab::history::history,
             trial: trial::trial,

@@ -10,7 +10,7 @@ use lightcone_app::{Model, Msg, PageMsg, Panel, Selection, restore, save, screen
 use lightcone_course::{protocols, scenes};
 use lightcone_engine::base::{Duration, EventId};
 
-fn open(model: &mut Model, fragment: &str) -> Result<(), OpenError> {
+pub(super) fn open(model: &mut Model, fragment: &str) -> Result<(), OpenError> {
     let opened = address::open(model, &Route::protocol_in(fragment).expect("a protocol's address"));
     while model.is_moving() {
         model.dispatch(Msg::Tick { passed: Duration::secs(1), turns_most: 1_000 });
@@ -18,19 +18,19 @@ fn open(model: &mut Model, fragment: &str) -> Result<(), OpenError> {
     opened
 }
 
-fn visit(fragment: &str) -> Model {
+pub(super) fn visit(fragment: &str) -> Model {
     let mut model = Model::new(scenes::OPENING);
     open(&mut model, fragment).unwrap_or_else(|why| panic!("{fragment}: {why:?}"));
     model
 }
 
-fn fragment(model: &Model) -> String {
+pub(super) fn fragment(model: &Model) -> String {
     address::shortest(model).expect("a protocol").to_fragment()
 }
 
 /// Asserts that the address of `model` shows the same in a new browser and after a reload, and stays the same.
 #[track_caller]
-fn assert_carried(model: &Model) {
+pub(super) fn assert_carried(model: &Model) {
     let seen = |it: &Model| {
         let panels = [Panel::World, Panel::Heartbeats].map(|panel| it.page().is_open(panel));
         let picture = (it.view.clone(), it.instrument().cloned(), panels, address::title(it).to_owned());

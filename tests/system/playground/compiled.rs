@@ -4,19 +4,21 @@
 use std::assert_matches;
 use std::sync::Arc;
 
-use lightcone_app::lab::{address, protocol, rules, undo};
+use lightcone_app::lab::{address, disks, protocol, rules, safeguards, settings, undo};
 use lightcone_app::route::Route;
 use lightcone_app::{Link, Model, Msg, restore, save, saved_program};
 use lightcone_course::lesson::Outline;
 use lightcone_course::protocols::{self, catalogue};
 use lightcone_course::scenes::{self, RunSpec};
 use lightcone_engine::base::{Duration, NodeId, Seed, TrueTime};
-use lightcone_engine::sim::{Act, Codec, Ended, Engine, Incoming, Recording};
+use lightcone_engine::sim::{Act, Codec, Ended, Engine, Incoming, NodeCard, Recording, Widget};
 
 pub(crate) const IDS: [&str; 4] = ["ntp", "gossip", "crdt", "paxos"];
 
 /// The names of all timers and commands, and one that no protocol knows.
 const COMMANDS: &str = "poll reply publish round add resend propose retry send careless hasty unknown";
+
+const CARELESS: &str = "at 0 s careless at Bo";
 
 const END: TrueTime = TrueTime(6_000_000_000);
 
@@ -38,6 +40,12 @@ fn run_with(id: &str, set: &str) -> RunSpec {
     protocols::parse(&file, id, None).unwrap_or_else(|why| panic!("{set}: {why}")).run.spec.clone()
 }
 
+/// Opens Paxos at the end of a run in which Bo is given the command `careless`, as in links of earlier releases.
+pub(crate) fn careless_paxos() -> Model {
+    let link = address::link_to_end(&protocols::load("paxos").unwrap(), run_with("paxos", CARELESS));
+    visit(&format!("#home/paxos/{}", link.write().trim_start_matches('#')))
+}
+
 /// A seeded source of random numbers.
 struct Random(u64);
 
@@ -46,6 +54,19 @@ impl Random {
         self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         (self.0 >> 33) as usize % end
     }
+}
+
+/// Returns the nodes' cards, without the flags of the mistakes that a proposer of Paxos does not make. Only the
+/// interpreter shows those.
+fn cards(engine: &Engine) -> Vec<NodeCard> {
+    let mut cards = engine.cards(engine.now());
+    for card in &mut cards {
+        card.rows.retain(|row| {
+            !matches!(&*row.label, "ignores_values" | "is_hasty")
+                || matches!(&row.widget, Widget::Value(item) if item.text == "true")
+        });
+    }
+    cards
 }
 
 /// Runs both versions in step until [`END`], and compares all that the Lab shows of them. `act` can add an action
@@ -64,7 +85,7 @@ fn assert_same(run: &RunSpec, name: &str, mut act: impl FnMut(&Engine) -> Option
         if compiled.turns() % 8 == 0 {
             let state = |engine: &Engine| {
                 let nodes = NodeId::first(engine.setup().nodes.len());
-                (Vec::from_iter(nodes.map(|node| engine.memory(node))), engine.cards(engine.now()))
+                (Vec::from_iter(nodes.map(|node| engine.memory(node))), cards(engine))
             };
             assert_eq!(state(&compiled), state(&former), "{name}, turn {}", compiled.turns());
         }
@@ -88,9 +109,14 @@ fn healthy_runs_and_scenarios_equal_the_interpreted_ones() {
         assert_eq!(protocol.run.spec.program(), None, "{id}");
         assert_same(&protocol.run.spec, id, |_| None);
         for scenario in protocol.scenarios() {
-            assert_same(&protocol.scenario_run(scenario.id).unwrap(), scenario.id, |_| None);
+            // The interpreter has no safeguards.
+            let run = protocol.scenario_run(scenario.id).unwrap();
+            if run.struck().is_empty() {
+                assert_same(&run, scenario.id, |_| None);
+            }
         }
     }
+    assert_same(&run_with("paxos", CARELESS), "careless", |_| None);
 }
 
 fn random_act(engine: &Engine, random: &mut Random) -> Option<Act> {
@@ -249,6 +275,20 @@ fn a_run_on_the_interpreter_can_be_reset_and_restored_by_undo() {
     undo::undo(&mut model);
     assert_eq!(model.program(), source("paxos").as_deref());
     assert_eq!(protocol::properties(&model).len(), 2);
+}
+
+#[test]
+fn a_run_on_the_interpreter_offers_only_what_its_program_obeys() {
+    let offers = |model: &Model| {
+        let has_count = settings::offered(model).iter().any(|it| it.name == "paxos.acceptors");
+        [has_count, protocol::empty::is_offered(model), disks::form(model).is_some()]
+    };
+    let mut model = on_interpreter("paxos");
+    assert_eq!((offers(&model), settings::offered(&model).len()), ([false; 3], 1));
+    safeguards::flip(&mut model, "adopt");
+    assert!(model.notices.iter().any(|it| it.text.ends_with("Reset it to strike out a rule.")));
+    model.dispatch(Msg::Reset);
+    assert_eq!(offers(&model), [true; 3]);
 }
 
 /// The interpreter ends a flood with an event of its own, which the compiled programs do not record.

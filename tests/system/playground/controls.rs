@@ -91,11 +91,12 @@ fn every_button_acts_after_the_healthy_run_and_reset_returns_to_it() {
     for (id, mut model) in all() {
         let healthy = model.trace().hash();
         let finished = model.shown_now();
-        let node = actions::crashable(&model)[0];
+        let node = actions::shown_nodes(&model)[0];
         apply(&mut model, &[Act::Crash(node)]);
         let crash = model.trace().events().find(|event| model.trace().kind(*event) == EventKind::Crash);
         assert_eq!(crash.map(|event| model.trace().at(event)), Some(finished), "{id}");
-        assert_eq!(actions::restartable(&model), [node], "{id}");
+        let repair = (format!("Restart {}", model.shown_name(node)), Act::Restart(node));
+        assert_eq!(actions::named_repairs(&model), [repair], "{id}");
         apply(&mut model, &[Act::Restart(node)]);
         assert_eq!(model.engine().status(node), NodeStatus::Up, "{id}");
 

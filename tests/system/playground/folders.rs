@@ -42,7 +42,10 @@ fn every_folder_and_task_is_listed_and_every_case_is_read() {
             assert!(task_link::BUILT_IN.contains(&task), "list {task} in catalogue.rs");
         }
         for (key, _) in entries(read(id, "tests.txt")) {
-            assert!(["safe with", "violate", "block", "solution"].contains(&key), "{id}/tests.txt: {key}");
+            assert!(
+                ["safe with", "violate", "block", "found", "solution"].contains(&key),
+                "{id}/tests.txt: {key}"
+            );
         }
     }
 }

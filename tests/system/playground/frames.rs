@@ -2,7 +2,7 @@
 //! and the headline.
 
 use lightcone_app::lab::protocol::edits::{self, Edit};
-use lightcone_app::lab::{actions, address, dots, protocol, scenario};
+use lightcone_app::lab::{actions, address, disks, dots, protocol, scenario};
 use lightcone_app::picture::PictureCache;
 use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Panel, screen};
 use lightcone_course::scenes::Verdict;
@@ -272,6 +272,21 @@ fn fencing_that_worked_comes_first_and_nothing_is_red() {
 }
 
 #[test]
+fn harmless_violation_names_its_cause() {
+    let refused = screen::caption(&at_verdict("lease/fencing")).text;
+    assert!(refused.contains("Kourou was paused past its lease, but no update was lost."), "{refused}");
+
+    let mut model = opened("lease");
+    choose(&mut model, "ghost.remedy", "tokens-at-writes");
+    press(&mut model, "Pause Kourou");
+    let unrefused = screen::caption(&model).text;
+    assert!(
+        unrefused.contains("harmless: ") && unrefused.contains("because Kourou was paused"),
+        "{unrefused}"
+    );
+}
+
+#[test]
 fn violation_is_harmless_only_while_a_defence_preserves_the_other_property() {
     let harmless = |model: &Model| protocol::properties(model).iter().filter(|it| it.is_harmless()).count();
     // The file is still intact when the standby takes over, but nothing protects it.
@@ -332,6 +347,27 @@ fn small_cards_keep_the_row_that_the_headline_is_about() {
         }
     }
     assert!(missing.is_empty(), "{missing:#?}");
+}
+
+#[test]
+fn typed_logs_of_five_servers_are_visible_at_every_size() {
+    let mut model = opened("raft");
+    choose(&mut model, "raft.nodes", "5");
+    protocol::empty::set(&mut model, true);
+    let logs =
+        ["1 1 1 4 4 5 5 6 6 6", "1 1 1 4 4 5 5 6 6", "1 1 1 4", "1 1 1 4 4 4 4", "1 1 1 2 2 2 3 3 3 3 3"];
+    let mut rows = disks::form(&model).unwrap().rows;
+    for (row, log) in rows.iter_mut().zip(logs) {
+        log.clone_into(&mut row.cells[0]);
+    }
+    disks::apply(&mut model, &rows).unwrap();
+    let phone = stage(&model, PHONE);
+    for (id, log) in ["S1", "S2", "S3", "S4", "S5"].into_iter().zip(logs) {
+        assert_eq!(count_labels(&phone, &format!("log {log}, term 6")), 1, "{id}");
+        for size in [LAPTOP, PRESENT] {
+            assert!(card(&model, &stage(&model, size), id).contains("log: "), "{id} at {size:?}");
+        }
+    }
 }
 
 #[test]

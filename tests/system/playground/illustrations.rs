@@ -117,6 +117,18 @@ fn crdt_merge_shows_both_vectors_and_no_total_twice() {
 }
 
 #[test]
+fn phone_explains_the_version_and_works_out_the_merge() {
+    for (id, start, remark) in [
+        ("quorum-store", "version 51:", "version 51: the clock in ms, plus 1"),
+        ("crdt", "max", "max([1,1,0], [1,0,1]) = [1,1,1]"),
+    ] {
+        let picture = stage(&opened(id), PHONE).picture;
+        let found = starting_with(&picture, start).concat().replace('\n', " ");
+        assert_eq!(found, remark, "{:?}", starting_with(&picture, ""));
+    }
+}
+
+#[test]
 fn raft_has_numbered_logs_and_labels_routine_events_once() {
     let stage = stage(&opened("raft"), LAPTOP);
     assert_eq!(["ack", "heartbeat"].map(|word| starting_with(&stage.picture, word).len()), [1, 1]);

@@ -265,6 +265,33 @@ fn only_the_steps_that_execute_a_request_have_a_flame() {
 }
 
 #[test]
+fn deduplicated_request_has_no_flame() {
+    let model = at_verdict("request-retry", "idempotency-keys");
+    let flames = lightcone_app::StagingCache::default().staging(&model, &model.lab_view(LAPTOP)).flames;
+    let trace = model.trace();
+    let is_request = |it: &EventId| trace.kind(*it) == EventKind::Receive && trace.label(*it) == "burn 1";
+    let has_flame = trace.events().filter(is_request).map(|it| flames.contains(&it));
+    assert_eq!(Vec::from_iter(has_flame), [true, false]);
+}
+
+#[test]
+fn vertical_diagram_names_the_moment_of_its_cards() {
+    let mut model = at_verdict("failover", "split-brain");
+    model.view.look.is_vertical = true;
+    for size in [LAPTOP, (374.0, 405.0)] {
+        let stage = stage(&model, size);
+        let picture = &stage.picture;
+        let label = picture.labels.iter().find(|it| it.text == "State at 9 s").expect("a label");
+        let at = picture.frame.turned(label.at);
+        assert!(picture.frame.is_vertical && at.x < size.0 && at.y < size.1, "{at:?} in {size:?}");
+        assert!(
+            stage.cards.iter().all(|card| card.at.y + card.extent().1 + 8.0 <= at.y),
+            "{at:?} in {size:?}"
+        );
+    }
+}
+
+#[test]
 fn resume_stands_at_its_time_although_many_steps_follow_at_once() {
     let mut model = resumed_after_retries();
     for gesture in [Msg::Pause, Msg::ToEnd] {

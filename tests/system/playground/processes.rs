@@ -84,8 +84,8 @@ fn the_lanes_of_a_process_crash_pause_restart_and_are_cut_off_together() {
 
     let mut model = at_call(Act::Crash(NodeId(1)));
     assert_eq!(
-        (statuses(&model), actions::restartable(&model)),
-        (vec![Down, Down, Down, Up], vec![NodeId(1)])
+        (statuses(&model), Vec::from_iter(actions::named_repairs(&model).into_iter().map(|it| it.1))),
+        (vec![Down, Down, Down, Up], vec![Act::Restart(NodeId(1))])
     );
     let crash = model.trace().events().rfind(|it| model.trace().kind(*it) == EventKind::Crash).unwrap();
     edits::apply(&mut model, &Edit::Act(When::Event(crash), Act::Restart(NodeId(2))));

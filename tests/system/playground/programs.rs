@@ -55,9 +55,18 @@ fn play_edited(id: &str, set: &str, (old, new): (&str, &str)) -> Played {
     play_program(id, set, Some(&source.replacen(old, new, 1)))
 }
 
+/// Parses a protocol, on the sandbox program `source` if there is one. That of Paxos has only three acceptors.
+pub(crate) fn parse(file: &str, id: &str, source: Option<&str>) -> Result<Arc<Protocol>, String> {
+    let mut lines = Vec::from_iter(file.lines());
+    if id == "paxos" && source.is_some() {
+        lines.retain(|line| !line.contains("Draco") && !line.contains("paxos.acceptors"));
+    }
+    protocols::parse(&lines.join("\n"), id, source)
+}
+
 fn play_program(id: &str, set: &str, source: Option<&str>) -> Played {
     let file = FILE.replace("\nuntil:", &format!("\nset: {set}\nuntil:"));
-    let protocol = protocols::parse(&file, id, source).unwrap_or_else(|why| panic!("{set}: {why}"));
+    let protocol = parse(&file, id, source).unwrap_or_else(|why| panic!("{set}: {why}"));
     let run = &protocol.run.spec;
     let end = protocol.end(run);
     let mut engine = run.start();

@@ -21,7 +21,7 @@ fn explanations(model: &mut Model) -> Vec<Explanation> {
 }
 
 #[test]
-fn a_refusal_shows_its_failed_test_with_the_values_that_the_program_compared() {
+fn a_refusal_shows_its_test_with_the_values_that_the_program_compared() {
     let all = explanations(&mut visit("#home/paxos/scenario=duel"));
     let refusal = all.iter().find(|it| it.branch == Some(("accept", "nack"))).unwrap();
     assert!(refusal.title.ends_with(" receives Accept"), "{}", refusal.title);
@@ -30,14 +30,11 @@ fn a_refusal_shows_its_failed_test_with_the_values_that_the_program_compared() {
         [("ballot", "1".to_owned()), ("value", "Rome".to_owned()), ("proposer", "Ann".to_owned())]
     );
     let outcomes = Vec::from_iter(refusal.lines.iter().map(|it| it.outcome));
-    assert_eq!(
-        outcomes,
-        [Outcome::Taken, Outcome::Failed, Outcome::Skipped, Outcome::Skipped, Outcome::Taken]
-    );
+    assert_eq!(outcomes, [Outcome::Taken, Outcome::Taken, Outcome::Skipped, Outcome::Skipped]);
     assert_eq!(refusal.lines[1].test.as_deref(), Some("promised = 2, ballot (1) < promised (2)"));
     assert!(refusal.state.iter().all(|it| it.before == it.after));
     let choices = Vec::from_iter(refusal.choices.iter().map(|it| (it.is_right, it.deciding_line)));
-    assert_eq!(choices, [(false, 1), (true, 4)]);
+    assert_eq!(choices, [(true, 1), (false, 1)]);
 }
 
 #[test]
@@ -61,8 +58,8 @@ fn raft_with(dials: &[(&str, &str)]) -> Vec<Explanation> {
 fn sentences_follow_the_settings_under_tools() {
     let old_commit = [("raft.bug", "old-term-commit"), ("raft.logs", "figure-8"), ("raft.entries", "one")];
     for (dials, true_part, false_part) in [
-        (&[("raft.bug", "volatile-vote")][..], "remembers no other vote", "has voted for nobody else"),
-        (&old_commit, "does not compare the terms", "from its own term"),
+        (&[("raft.bug", "volatile-vote")][..], "would have stored the vote", "its disk holds no other vote"),
+        (&old_commit, "by counting its copies", "from its own term"),
         (&[("raft.no-op", "off")], "It appends nothing", "appends a no-op"),
         (&[("raft.logs", "figure-8")], "which ends at index 2", "empty log"),
     ] {
@@ -74,18 +71,19 @@ fn sentences_follow_the_settings_under_tools() {
 
 #[test]
 fn a_step_includes_the_lines_of_its_procedures_as_the_settings_make_them() {
-    for (bug, expected) in [("none", "to log; save log"), ("volatile-log", "to log, in memory only (bug)")] {
+    for (bug, expected) in [("none", "to log; save log"), ("volatile-log", "command) to log")] {
         let steps = raft_with(&[("raft.bug", bug)]);
         let step = steps.iter().find(|it| it.branch == Some(("request", "append"))).unwrap();
         let stores = step.lines.iter().find(|it| it.line.id == Some("store")).unwrap();
-        assert!(stores.outcome == Outcome::Taken && stores.line.text.ends_with(expected), "{stores:?}");
+        assert!(stores.outcome == Outcome::Taken && stores.line.kept.ends_with(expected), "{stores:?}");
     }
 }
 
 #[test]
 fn a_proposer_shows_its_open_request_and_only_the_mistakes_that_it_makes() {
-    for (fragment, has_mistake) in [("#home/paxos", false), ("#home/paxos/scenario=promises-ignored", true)] {
-        let all = explanations(&mut visit(fragment));
+    let ignoring = visit("#home/paxos/scenario=promises-ignored");
+    for (mut model, has_mistake) in [(ignoring, false), (super::compiled::careless_paxos(), true)] {
+        let all = explanations(&mut model);
         let step = all.iter().rfind(|it| it.branch == Some(("promise", "own"))).unwrap();
         let request = step.state.iter().find(|it| it.name == "openRequest").unwrap();
         assert!(
@@ -93,6 +91,11 @@ fn a_proposer_shows_its_open_request_and_only_the_mistakes_that_it_makes() {
             "{request:?}"
         );
         assert_eq!(step.state.iter().any(|it| it.name == "careless"), has_mistake);
+        let listed = lab::listed(&model, &lab::of(&model).unwrap().roles[0]);
+        let mut lines = listed.iter().flat_map(|handler| &handler.lines);
+        assert_eq!(lines.any(|line| line.text.contains("careless")), has_mistake);
+        let cards = model.engine().cards(model.engine().now());
+        assert_eq!(cards[4].rows.iter().any(|row| &*row.label == "ignores_values"), has_mistake);
     }
 }
 

@@ -2,12 +2,14 @@
 
 use lightcone_app::lab::protocol::edits::{self, Edit, When};
 use lightcone_app::lab::{self, dots, effect, fit, protocol, rules};
+use lightcone_app::picture::PictureCache;
 use lightcone_app::{LessonMsg, Model, Msg, NetworkMsg, Selection, screen};
 use lightcone_course::scenes;
+use lightcone_diagram::View;
 use lightcone_engine::base::{Duration, EventId};
 use lightcone_engine::sim::{Act, EventKind};
 
-use super::controls::{COMMIT, opened, play_out};
+use super::controls::{COMMIT, all, opened, play_out};
 use crate::players::learner::{lesson, step_index};
 
 fn attacked(id: &str) -> Model {
@@ -62,6 +64,40 @@ fn attackers_step_is_explained_as_such() {
     let model = attacked("request-retry");
     let step = rules::explain(&model, dots_of(&model, "attacker")[0]).expect("an explanation");
     assert!(step.sentence.starts_with("The attacker follows none of the protocol's rules."), "{step:?}");
+}
+
+#[test]
+fn lists_and_screen_readers_say_what_a_local_event_is() {
+    let names = |model: &Model| {
+        let view = View { speaks: true, ..model.lab_view((1096.0, 420.0)) };
+        let picture = PictureCache::default().stage(model, &view, 0.0).picture;
+        let listed = model.trace().events().map(|it| screen::event_sentence(model, it));
+        let drawn = picture.dots.into_iter().map(|it| it.name);
+        Vec::from_iter(listed.chain(drawn).chain(picture.blocks.into_iter().map(|it| it.name)))
+    };
+    for (id, model) in all() {
+        assert_eq!(names(&model).iter().find(|it| it.contains("local event")), None, "{id}");
+    }
+    let mut careless = names(&super::compiled::careless_paxos());
+    careless.retain(|it| it.contains("careless"));
+    assert!(careless.contains(&"Bo: becomes careless".to_owned()), "{careless:?}");
+    assert!(
+        careless.iter().all(|it| !it.contains("local event") && !it.contains(": careless")),
+        "{careless:?}"
+    );
+}
+
+#[test]
+fn resend_after_a_bad_tag_is_distinguished_from_tls() {
+    // In request and retry, the attacker only replays, so no tag is bad.
+    for (id, has_bad_tag) in [("failover", true), ("causal-broadcast", true), ("request-retry", false)] {
+        let mut model = attacked(id);
+        model.dispatch(Msg::Dial("secure.defence".to_owned(), 3));
+        play_out(&mut model);
+        let said = effect::sentence(&model).unwrap_or_default();
+        assert!(said.starts_with("Both, over TCP: "), "{said}");
+        assert_eq!(said.contains("(real TLS would close the connection)"), has_bad_tag, "{said}");
+    }
 }
 
 #[test]

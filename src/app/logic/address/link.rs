@@ -248,6 +248,7 @@ impl<D: DialValue> Fields<D> {
             spec = spec.with_linked_program(&program).map_err(|mistake| impossible(mistake.what + "."))?;
         }
         defaults.apply(&mut spec);
+        spec.check_limits().map_err(|bad| impossible(format!("{bad}.")))?;
         let nodes = spec.setup().nodes_most();
         let node = |id: u16| match usize::from(id) < nodes {
             true => Ok(NodeId(id)),

@@ -31,6 +31,13 @@ impl ComparedRunSource {
 }
 
 impl Model {
+    /// Pins `run` above the current one, in place of any compared runs.
+    pub(crate) fn pin(&mut self, run: &RunSpec) {
+        self.stop_comparing();
+        self.compare_with(vec![(PINNED.to_owned(), ComparedRunSource::of_spec(run))]);
+        self.sync_compared_runs();
+    }
+
     /// Resolves `target` to one or more named runs. The names are not translated, because they are stored in
     /// links.
     pub(super) fn sources_of(

@@ -151,6 +151,9 @@ fn open_run(model: &mut Model, route: &ProtocolRoute) -> Result<(), OpenError> {
             reset_view(model);
         }
         Some(ProtocolRun::Healthy) | None => {
+            if protocol::empty::is_on(model) {
+                protocol::empty::set(model, false);
+            }
             model.dispatch(if protocol::is_unchanged(model) { Msg::ToEnd } else { Msg::Reset });
             reset_view(model);
         }

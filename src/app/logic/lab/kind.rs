@@ -199,7 +199,7 @@ pub(super) fn apply(model: &mut Model, acts: &[Act]) {
 pub(crate) fn outcome(model: &Model) -> Option<Caption> {
     match model.run_kind() {
         RunKind::Scene | RunKind::Satellites => claims::outcome(model),
-        RunKind::Drawing(..) => drawing::headline(model),
+        RunKind::Drawing(..) => (loaded::EFFECTS.get().ok()?.headline_of_drawing)(model),
         RunKind::Protocol(_) => {
             let mut caption = protocol::caption(model)?;
             caption.text.extend(

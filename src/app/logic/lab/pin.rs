@@ -51,6 +51,8 @@ pub fn is_current(model: &Model) -> bool {
 pub struct PinnedRun {
     spec: Arc<ComparedRunSpec>,
     pub(crate) model: Model,
+    /// Whether the current run was held when `model` was last moved.
+    follows_hold: bool,
     /// The first difference, with the situation of the current run for which it was found.
     difference: Option<(Situation, Option<Difference>)>,
     /// The names of both runs, with the current run for which they were chosen.
@@ -140,6 +142,12 @@ impl PinnedRun {
         let mut pinned =
             cached.filter(|it| Arc::ptr_eq(&it.spec, spec)).or_else(|| Self::start(model, spec))?;
         pinned.copy_view(model);
+        // A run that was ordered by hand is compared as far as the user took it, while the current one is held too.
+        let is_held = protocol::hold::is_held(model);
+        if std::mem::replace(&mut pinned.follows_hold, is_held) != is_held {
+            protocol::hold::show_changed(&mut pinned.model, is_held);
+            pinned.difference = None;
+        }
         Some(pinned)
     }
 
@@ -152,7 +160,7 @@ impl PinnedRun {
         }
         model.protocol = Some(open);
         protocol::show_outcome(&mut model);
-        Some(Self { spec: Arc::clone(spec), model, difference: None, names: None })
+        Some(Self { spec: Arc::clone(spec), model, follows_hold: false, difference: None, names: None })
     }
 
     /// Returns the [`protocol::passes`] over the pinned run.

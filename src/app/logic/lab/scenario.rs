@@ -4,12 +4,14 @@
 //! that might have become false, and *Undo* restores them.
 
 use lightcone_course::protocols::Scenario;
+use lightcone_course::protocols::rules::SCENARIO_PREFIX;
 pub use lightcone_course::protocols::{KeyEvent, ScenarioHeading};
+use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::NodeId;
 use lightcone_words::{say, translate};
 
 use super::undo::ChangeKind;
-use super::{effect, protocol};
+use super::{effect, loaded, protocol};
 use crate::state::msg::view::InstrumentMsg;
 use crate::{Model, Msg, Selection};
 
@@ -52,19 +54,24 @@ pub(crate) fn show_picture(model: &mut Model) {
     model.update_instrument(InstrumentMsg::Show(kind));
 }
 
-/// Replaces the run with that of `scenario`, as one undo step. Plays it up to its first key event, or to the
-/// end if it has none.
-pub(crate) fn play(model: &mut Model, scenario: &Scenario) {
+/// Replaces the run with `run`, as one undo step. `status` describes the change.
+pub(super) fn replace_run(model: &mut Model, run: &RunSpec, status: String) {
     model.view.selection = Selection::Nothing;
     model.view.second = None;
     model.change_run(ChangeKind::Restart, |model| {
         model.update(Msg::Pause);
         model.session.cancel_rerun();
-        model.load_run(&scenario.run);
+        model.load_run(run);
     });
     protocol::update_ghost(model);
-    model.status = say!("scenario.opened", name = translate(scenario.heading.name));
+    model.status = status;
     effect::record_status(model);
+}
+
+/// Replaces the run with that of `scenario`, as one undo step. Plays it up to its first key event, or to the
+/// end if it has none.
+pub(crate) fn play(model: &mut Model, scenario: &Scenario) {
+    replace_run(model, &scenario.run, say!("scenario.opened", name = translate(scenario.heading.name)));
     match key_turns(model).first() {
         // The pinned run is shown whole, and so is the run that it is compared with.
         _ if model.pinned().is_some() && !super::rules::predict::is_on(model) => {
@@ -81,7 +88,8 @@ fn current(model: &Model) -> Option<&Scenario> {
     let open =
         protocol::current(model).filter(|_| !model.features().is_task && !protocol::is_unchanged(model))?;
     let mut scenarios = open.scenarios().into_iter().filter_map(|heading| open.scenario(heading.id).ok());
-    scenarios.find(|scenario| model.session.is_run_of(&scenario.run))
+    let own = scenarios.find(|scenario| model.session.is_run_of(&scenario.run));
+    own.or_else(|| (loaded::EXPLAINER.get().ok()?.reviewed_scenario)(model))
 }
 
 /// Returns the scenario whose run is open, if any.
@@ -124,8 +132,13 @@ pub(crate) fn caption(model: &Model) -> Option<&'static str> {
 /// Says which key event is on screen, if any.
 pub(crate) fn progress(model: &Model) -> Option<String> {
     let (scenario, index) = (current(model)?, shown_index(model)?);
-    let name = translate(scenario.heading.name);
-    Some(say!("scenario.progress", name, n = index + 1, all = scenario.key_event_count()))
+    let (name, n, all) = (translate(scenario.heading.name), index + 1, scenario.key_event_count());
+    // The notice above the headline already names a safeguard's run.
+    Some(match scenario.heading.id.starts_with(SCENARIO_PREFIX) {
+        true if n == all => say!("safeguard.last-stop").to_owned(),
+        true => say!("safeguard.stop", n, all),
+        false => say!("scenario.progress", name, n, all),
+    })
 }
 
 /// Returns the node that leads at the displayed time, if the open protocol elects leaders.

@@ -3,7 +3,7 @@
 use lightcone_course::protocols::Setting;
 use lightcone_course::scenes::RunSpec;
 use lightcone_course::scenes::drawing::FLIPPED_DIAL;
-use lightcone_engine::sim::FaultEntry;
+use lightcone_engine::sim::{Dial, FaultEntry};
 use lightcone_faults::ids::LATENCY;
 use lightcone_words::{say, translate};
 
@@ -13,9 +13,11 @@ use crate::logic::queries;
 use crate::logic::queries::controls::{Assumption, Choices};
 use crate::state::titles;
 
-/// Returns the current protocol's settings.
+/// Returns the current protocol's settings. A stored run that stays on the interpreter lacks those of the scene.
 pub fn offered(model: &Model) -> Vec<Setting> {
-    model.run_kind().settings().to_vec()
+    let mut settings = model.run_kind().settings().to_vec();
+    settings.retain(|it| model.session.spec().find_dial(it.name).is_ok());
+    settings
 }
 
 fn is_offered(model: &Model, dial: &str) -> bool {
@@ -55,16 +57,44 @@ pub fn choices(model: &Model, setting: &Setting) -> Choices {
     let Ok((owner, dial)) = model.spec().find_dial(setting.name) else {
         return Choices { options: Vec::new(), chosen: String::new() };
     };
-    let current = model.settings().dial(owner, dial);
+    let most = model.session.spec().most(setting.name);
+    let current = model.settings().dial(owner, dial).min(most);
     let unlisted = setting.choices.iter().all(|(value, _)| *value != current).then_some((current, ""));
     let option = |(value, label): (i64, &'static str)| match label {
         "" => (value.to_string(), titles::dial_value(owner, dial, value)),
         label => (value.to_string(), translate(label).to_owned()),
     };
     Choices {
-        options: setting.choices.iter().copied().chain(unlisted).map(option).collect(),
+        options: setting
+            .choices
+            .iter()
+            .copied()
+            .filter(|it| it.0 <= most)
+            .chain(unlisted)
+            .map(option)
+            .collect(),
         chosen: current.to_string(),
     }
+}
+
+/// Names a dial and its value, in the protocol's words if it offers the dial as a setting.
+pub(super) fn describe(model: &Model, (owner, dial): (&str, &'static Dial), value: i64) -> String {
+    let setting =
+        model.run_kind().settings().iter().find(|it| it.name.split_once('.') == Some((owner, dial.id)));
+    let title = setting.map_or_else(|| titles::dial(owner, dial), |it| translate(it.title));
+    let choice =
+        setting.and_then(|it| it.choices.iter().find(|(own, label)| *own == value && !label.is_empty()));
+    let value =
+        choice.map_or_else(|| titles::dial_value(owner, dial, value), |it| translate(it.1).to_owned());
+    say!("pin.setting", title, value)
+}
+
+/// Names the dial `name` and its value, unless it has the same value in `other`.
+pub(super) fn describe_change(model: &Model, name: &str, other: &RunSpec) -> Option<String> {
+    let run = model.session.spec();
+    let (owner, dial) = run.find_dial(name).ok()?;
+    let value = run.settings().dial(owner, dial);
+    (value != other.settings().dial(owner, dial)).then(|| describe(model, (owner, dial), value))
 }
 
 /// Returns whether the setting `name` affects the run. A fault's setting does so only while the fault is on.

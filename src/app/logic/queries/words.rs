@@ -4,13 +4,16 @@
 
 use lightcone_analysis::Relation;
 use lightcone_engine::base::{EventId, MessageId, TrueTime};
-use lightcone_engine::sim::{Act, EventKind, MessageRef, MessageState, PlannedFault, PlannedFaultKind};
+use lightcone_engine::sim::{
+    Act, EventKind, MessageRef, MessageState, PlannedFault, PlannedFaultKind, RESTART_WITHOUT_DISK,
+};
 use lightcone_words::say;
 
 use super::sight::{Eyes, is_visible};
 use super::stamps::stamp;
 use crate::Model;
 use crate::logic::lab::dots;
+use crate::logic::presenter::Presenter;
 use crate::logic::queries::subject::Subject;
 use crate::logic::sandbox::program;
 use crate::state::titles;
@@ -103,6 +106,9 @@ pub fn event_sentence(model: &Model, event: EventId) -> String {
             say!("said.run-ends-in-harm").to_owned()
         }
         EventKind::Local if label.is_empty() => say!("said.does-something", name),
+        EventKind::Local if model.protocol.is_some() => {
+            say!("caption.at-node", name, what = model.command_text(event).unwrap_or(label))
+        }
         EventKind::Local => say!("said.does", name, label),
         EventKind::Send => {
             let to = message.map_or("", |message| trace.shown_name(trace.receiver(message)));
@@ -134,6 +140,7 @@ pub fn event_sentence(model: &Model, event: EventId) -> String {
         EventKind::Decide => say!("said.decides", name, label),
         EventKind::Write => say!("said.writes-to-its-disk", name, label),
         EventKind::Crash => say!("said.crashes-and-loses-its", name),
+        EventKind::Restart if trace.label(event) == RESTART_WITHOUT_DISK => say!("caption.wiped", name),
         EventKind::Restart => say!("said.starts-again-with-what", name),
         EventKind::Pause => say!("said.is-paused-and-does", name),
         EventKind::Resume => say!("said.goes-on-and-does", name),

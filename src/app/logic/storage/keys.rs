@@ -237,7 +237,7 @@ table! {
     // A teacher's drafts.
     /// A lesson file that was dropped on the page, by lesson ID.
     OWN_LESSON: Family = "own-lesson-", Learner, LeftOut;
-    /// Set for each Lab task that the teacher has added to a course, by task ID.
+    /// `yes` for each Lab task that the teacher has added to a course, then a line with its note, by task ID.
     OWN_TASK: Family = "own-task-", Learner, LeftOut;
     /// The draft in *Make a course*, in the format of `course.txt`.
     MADE_COURSE: Key = "made-course", Attempt, LeftOut;
@@ -290,6 +290,8 @@ table! {
     NEWER_ADDRESS: Family = "newer-address-", Tab, LeftOut;
     /// The query in the course map's search field.
     COURSE_QUERY: Key = "course-query", Tab, LeftOut;
+    /// The teacher's sentence in the *Set as task* dialog, by protocol ID.
+    TASK_NOTE: Family = "task-note-", Tab, LeftOut;
     /// Whether the Lab's tools are open.
     TOOLS: Key = "tools", Tab, LeftOut;
     /// Present if the user has closed the rule panel, which then does not open by itself.

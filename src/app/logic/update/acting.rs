@@ -84,7 +84,8 @@ impl Model {
 /// diagram. The new time is the earliest visible one at which `act` is valid, after all previous actions.
 fn rewind_for(model: &mut Model, act: &Act, shown: TrueTime) -> Option<TrueTime> {
     let is_fault = matches!(act, Act::Crash(_) | Act::Pause(_) | Act::Partition { .. } | Act::Cut { .. });
-    let is_repair = matches!(act, Act::Restart(_) | Act::Resume(_) | Act::Join { .. } | Act::Heal { .. });
+    let is_repair =
+        matches!(act, Act::Restart(_) | Act::Wipe(_) | Act::Resume(_) | Act::Join { .. } | Act::Heal { .. });
     let is_goal = model.guide().is_shown && matches!(model.guide().task(), Task::Goal(_));
     let shown_run = model.present_run().filter(|_| is_goal && (is_fault || is_repair))?;
     let window = shown_run.picture.window;

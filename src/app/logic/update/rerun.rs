@@ -17,9 +17,11 @@ use crate::state::view::Selection;
 
 impl Model {
     /// Returns the trace and causal order of the previous run, which is drawn faintly behind the current one
-    /// until the next change. It is withheld while it could answer a question of *Predict*.
+    /// until the next change. It is withheld while it could answer a question of *Predict*, and while the user
+    /// holds the run.
     pub fn ghost(&self) -> Option<&(Trace, Causality)> {
-        self.session.ghost().filter(|_| predict::next(self).is_none())
+        let ghost = self.session.ghost()?;
+        (predict::next(self).is_none() && !protocol::hold::is_held(self)).then_some(ghost)
     }
 
     /// Starts recomputing the run with new settings.
@@ -29,6 +31,7 @@ impl Model {
             self.status = say!("whole.that-cannot-be-done", bad);
             return;
         }
+        spec.clamp_dials();
         if protocol::changes_nodes(self, &spec) {
             return protocol::restart_with(self, spec, change.says);
         }
@@ -67,8 +70,9 @@ impl Model {
         let nodes = self.causality().nodes();
         let claims = (!self.is_guided()).then(|| queries::claims(self));
         let kind = if self.session.adjusts_same_dial() { ChangeKind::Adjustment } else { ChangeKind::Edit };
+        let was_held = protocol::hold::is_held(self);
         let Some(outcome) = self.change_run(kind, |model| model.session.finish_rerun()) else { return };
-        protocol::show_outcome(self);
+        protocol::hold::show_changed(self, was_held);
         self.view.selection = selection.find(self.trace());
         self.view.second = match second.find(self.trace()) {
             Selection::Event(event) => Some(event),

@@ -1,8 +1,8 @@
 //! The Lab's headline and the text under it. Their height is fixed, so that the picture does not move when they
 //! change.
 
-use lightcone_app::lab::{address, drawing, effect};
-use lightcone_app::{protocol_task, screen};
+use lightcone_app::lab::{address, disks, drawing, effect};
+use lightcone_app::{Model, protocol_task, screen};
 use lightcone_course::scenes;
 use lightcone_words::translate;
 
@@ -29,14 +29,23 @@ pub(crate) fn headline(page: Page, caption: impl Fn() -> El + 'static) -> impl F
     }
 }
 
-/// Builds the title or question that the user or the address has given to the run. It is the same at every step, so
-/// it can take the height that it needs.
+/// Builds the title or question that the user or the address has given to the run, the note on its edited disks,
+/// and its struck safeguards. They are the same at every step, so they can take the height that they need.
 fn title(page: Page) -> El {
     let title = page.part(|model| address::title(model).to_owned());
-    el("h2")
-        .class("stage-title")
-        .has_by("hidden", move || title.with(String::is_empty))
-        .text_by(move || title.get())
+    let revision = page.part(Model::revision);
+    // Testing the disks starts an engine, which is too slow for every frame.
+    let note = Memo::new(move || revision.with(|_| untrack(|| page.read(disks::note))));
+    let is_empty = move || title.with(String::is_empty) && note.with(Option::is_none);
+    let heading = el("h2")
+        .has_by("hidden", is_empty)
+        .child(el("span").text_by(move || title.get()))
+        .child(el("small").text_by(move || note.get().unwrap_or_default()));
+    el("div").class("stage-title").children([
+        heading,
+        super::safeguards::notice(page),
+        super::search::notice(page),
+    ])
 }
 
 /// Builds the text that describes the selected dots, or else the effect of the user's last change. If there is

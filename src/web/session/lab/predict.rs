@@ -71,7 +71,7 @@ fn body(page: Page, prompt: &Prompt) -> El {
         .shows_if(
             move || shows_rule.get(),
             move || {
-                let rule = code::plain_lines(&lines);
+                let rule = code::plain_lines(page, &lines);
                 let added = rule.raw().clone();
                 dom::when_settled(move || dom::reveal_within(".rule-body", &added));
                 vec![rule]

@@ -1,5 +1,7 @@
-//! The buttons that open a protocol's scenarios and its task. One menu replaces them where their row does not fit.
+//! The buttons that open a protocol's scenarios, its task and its empty run. One menu replaces all but the last where
+//! their row does not fit.
 
+use lightcone_app::lab::protocol::empty;
 use lightcone_app::lab::scenario::{self, ScenarioHeading};
 use lightcone_app::task_link::built_in_id;
 use lightcone_words::translate;
@@ -15,16 +17,18 @@ use crate::shell::address;
 
 /// Returns a view of the open protocol's scenarios, which is empty if there are none.
 pub(super) fn scenarios(page: Page) -> impl Fn() -> Vec<El> {
-    let offered = page.part(scenario::offered);
+    let offered = page.part(|model| (scenario::offered(model), empty::is_offered(model)));
     move || {
-        let offered = offered.get();
-        if offered.is_empty() { Vec::new() } else { vec![untrack(|| group(page, &offered))] }
+        let (offered, has_empty) = offered.get();
+        if offered.is_empty() { Vec::new() } else { untrack(|| group(page, &offered, has_empty)) }
     }
 }
 
-fn group(page: Page, offered: &[ScenarioHeading]) -> El {
+fn group(page: Page, offered: &[ScenarioHeading], has_empty: bool) -> Vec<El> {
     let title = say!("lab.scenarios");
-    let active = page.slow_part(scenario::active);
+    // A safeguard's reviewed run is a scenario too, but is not listed here.
+    let active =
+        page.slow_part(|model| scenario::active(model).filter(|it| scenario::offered(model).contains(it)));
     let scenario_button = |&heading: &ScenarioHeading| {
         button("", move || open(page, heading.id))
             .flag_by("aria-current", move || active.get() == Some(heading))
@@ -38,10 +42,19 @@ fn group(page: Page, offered: &[ScenarioHeading]) -> El {
             .attr("title", say!("protocol-task.open-hint"))
             .text(say!("protocol-task.title"))
     };
+    let is_empty = page.part(empty::is_users);
+    let set_empty = move |is_empty| move || page.act(|model| empty::set(model, is_empty));
+    let prepared_button = || {
+        button("to-prepared", set_empty(false))
+            .attr("title", say!("lab.prepared-run-hint"))
+            .has_by("hidden", move || !is_empty.get())
+            .text(say!("lab.prepared-run-short"))
+    };
     let row = el("div")
         .class("scenario-row")
         .child(el("span").attr("aria-hidden", "true").text(title))
         .children(offered.iter().map(scenario_button))
+        .maybe(has_empty.then(prepared_button))
         .maybe(task.map(task_button));
 
     let item = |&heading: &ScenarioHeading| Item::Choose {
@@ -53,6 +66,9 @@ fn group(page: Page, offered: &[ScenarioHeading]) -> El {
         .class_by("is-active", move || active.with(Option::is_some))
         .child(el("span").text_by(move || active.get().map_or(title, |it| translate(it.name)).to_owned()));
     let mut items = Vec::from_iter(offered.iter().map(item));
+    if has_empty {
+        items.push(Item::new(say!("lab.prepared-run"), set_empty(false)));
+    }
     if let Some(id) = task {
         items.extend([Item::Line, Item::new(say!("protocol-task.title"), open_task(id))]);
     }
@@ -63,7 +79,15 @@ fn group(page: Page, offered: &[ScenarioHeading]) -> El {
     let (available, needed) = (dom::size_of(&group), dom::size_of(&row));
     let is_folded = Memo::new(move || needed.get().0 > available.get().0 + 1.0);
     keep_focus(is_folded, row.clone(), opener);
-    group.class_by("is-folded", move || is_folded.get()).child(row).children(menu)
+    let mut all = vec![group.class_by("is-folded", move || is_folded.get()).child(row).children(menu)];
+    all.extend(has_empty.then(|| {
+        button("to-empty", set_empty(true))
+            .attr("title", say!("lab.empty-run-hint"))
+            .flag_by("aria-current", move || is_empty.get())
+            .text(say!("lab.empty-run"))
+    }));
+    all.extend(super::safeguards::what_if(page));
+    all
 }
 
 /// Installs an effect that moves the focus to the menu's `opener` when it replaces a focused `row`. A scenario

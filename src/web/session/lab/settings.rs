@@ -10,9 +10,10 @@ use crate::kit::el::{El, el, follow};
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// Builds a drop-down list for each setting of the current protocol.
+/// Builds a drop-down list for each setting of the current protocol. Consecutive counts share a row.
 pub(super) fn settings(page: Page) -> El {
-    let control = |setting: Setting| {
+    let control = |setting: &Setting| {
+        let setting = setting.clone();
         let Setting { name, title, .. } = setting;
         let choices = page.slow_part(move |model| settings::choices(model, &setting));
         let has_effect = page.slow_part(move |model| settings::has_effect(model, name));
@@ -29,8 +30,18 @@ pub(super) fn settings(page: Page) -> El {
         });
         field
     };
+    let row = |settings: &[Setting]| match settings {
+        [only] => control(only),
+        _ => el("div").class("counts").children(settings.iter().map(control)),
+    };
+    let offered = page.read(settings::offered);
     el("fieldset")
         .class("lab-settings")
         .attr("aria-label", say!("lab.settings"))
-        .children(page.read(settings::offered).into_iter().map(control))
+        .children(offered.chunk_by(|one, next| is_count(one) && is_count(next)).map(row))
+}
+
+/// Returns whether every choice of `setting` is a single character, so that its list is narrow.
+fn is_count(setting: &Setting) -> bool {
+    setting.choices.iter().all(|(_, label)| label.len() == 1)
 }

@@ -141,6 +141,6 @@ fn altered_and_intercepted_messages_are_named() {
 
 #[test]
 fn command_is_described_by_its_effect() {
-    let said = sentence(&scenarios("paxos", "bo-adopts-rome", "promises-ignored"));
-    assert!(said.contains("Bo becomes careless"), "{said}");
+    let said = sentence(&scenarios("paxos", "bo-adopts-rome", "duel"));
+    assert!(said.contains("Ann becomes hasty"), "{said}");
 }

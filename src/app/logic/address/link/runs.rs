@@ -77,7 +77,7 @@ impl<D: DialValue> Run<D> {
         }
         let (settings, defaults) = self.set.read(own.scene.id)?;
         let (seed, mut spec) = (Seed(self.seed), own.anew());
-        spec.set(settings).map_err(|bad| impossible(format!("{bad}.")))?;
+        spec.set(settings).and_then(|()| spec.check_limits()).map_err(|bad| impossible(format!("{bad}.")))?;
         spec.tape = tape;
         defaults.apply(&mut spec);
         let of = ComparedRunSource::Scene { seed, settings: spec.settings().clone(), tape: spec.tape };

@@ -5,6 +5,7 @@
 //!     [/title=TEXT][/show]
 //! ```
 
+use lightcone_course::protocols::rules::SCENARIO_PREFIX;
 use lightcone_engine::base::TrueTime;
 use lightcone_words::controls::printable;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
@@ -97,6 +98,12 @@ impl ProtocolRoute {
     /// Returns whether the address consists of the ID alone. It then opens the protocol as the user left it.
     pub fn is_bare(&self) -> bool {
         *self == Self::bare(&self.id)
+    }
+
+    /// Returns whether the protocol's rules must have loaded before the address can be opened.
+    pub fn needs_rules(&self) -> bool {
+        self.rule != RuleMode::Closed
+            || matches!(&self.run, Some(ProtocolRun::Scenario(id)) if id.starts_with(SCENARIO_PREFIX))
     }
 
     /// Returns the link in the address, including its `#`.

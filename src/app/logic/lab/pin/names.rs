@@ -1,15 +1,16 @@
 //! Names the pinned run and the current run by what distinguishes them: the scenario, settings, switches, defences,
 //! actions and seed.
 
-use lightcone_course::scenes::RunSpec;
+use lightcone_course::protocols::Protocol;
+use lightcone_course::scenes::{RunSpec, given_disks, struck};
 use lightcone_diagram::words::without_margin;
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Act, Action, MessageRef, Trace};
 use lightcone_faults::defences::{DEFENCE_DIAL, TIMEOUT_DIAL};
 use lightcone_words::{say, translate};
 
-use crate::logic::lab::{defence, fit, protocol, scenario, settings};
-use crate::state::titles;
+use crate::logic::lab::{defence, disks, fit, protocol, safeguards, scenario, settings};
+use crate::state::session::schedule::by_hand::is_marked;
 use crate::{Model, message_named};
 
 /// Maximum number of differences that a name lists.
@@ -63,6 +64,8 @@ fn scenario_name(model: &Model) -> Option<String> {
 }
 
 fn joined(mut parts: Vec<String>) -> String {
+    // A reviewed run is named after its struck safeguard.
+    parts.dedup();
     if parts.len() > MAX_PARTS {
         let n = parts.drain(MAX_PARTS..).count();
         parts.push(say!("pin.more", n));
@@ -91,7 +94,6 @@ fn inputs(model: &Model, other: &RunSpec) -> Vec<String> {
         }
     }
     let (own, others) = (run.all_settings(), other.all_settings());
-    let offered = settings::offered(model);
     let only_there = others.dials.keys().filter(|name| !own.dials.contains_key(*name));
     for name in own.dials.keys().chain(only_there) {
         let Ok((owner, dial)) = run.find_dial(name) else { continue };
@@ -104,13 +106,14 @@ fn inputs(model: &Model, other: &RunSpec) -> Vec<String> {
         if value == others.dial(owner, dial) || flipped.contains(&owner) || is_defence {
             continue;
         }
-        let setting = offered.iter().find(|it| it.name == name);
-        let title = setting.map_or_else(|| titles::dial(owner, dial), |it| translate(it.title));
-        let choice =
-            setting.and_then(|it| it.choices.iter().find(|(own, label)| *own == value && !label.is_empty()));
-        let value =
-            choice.map_or_else(|| titles::dial_value(owner, dial, value), |it| translate(it.1).to_owned());
-        parts.push(say!("pin.setting", title, value));
+        if given_disks::node_of(owner).is_some() {
+            parts.extend(disks::describe(model, owner, dial, value));
+            continue;
+        }
+        match struck::safeguard_of(name).and_then(|id| safeguards::find(model, id)) {
+            Some((safeguard, is_struck)) => parts.push(safeguard.run_name(is_struck)),
+            None => parts.push(settings::describe(model, (owner, dial), value)),
+        }
     }
     if run.seed != other.seed {
         parts.push(say!("pin.seed", seed = run.seed.0));
@@ -120,14 +123,18 @@ fn inputs(model: &Model, other: &RunSpec) -> Vec<String> {
 
 /// Describes the actions of the run of `model`, except those that its healthy run has too.
 fn actions(model: &Model) -> Vec<String> {
-    let (Some(trace), start) = (protocol::whole_trace(model), fit::start(model)) else { return Vec::new() };
-    let own = model.engine().tape().actions().iter().filter(|it| !start.tape.actions().contains(it));
-    let mut all = Vec::from_iter(own.filter_map(|it| action(&trace, it)));
+    let (Some(open), Some(trace)) = (protocol::current(model), protocol::whole_trace(model)) else {
+        return Vec::new();
+    };
+    let (tape, start) = (model.engine().tape().actions(), fit::start(model));
+    let own = tape.iter().enumerate().filter(|(_, it)| !start.tape.actions().contains(it));
+    let mut all =
+        Vec::from_iter(own.filter_map(|(index, it)| action(open, &trace, it, is_marked(tape, index))));
     all.dedup();
     all
 }
 
-fn action(trace: &Trace, action: &Action) -> Option<String> {
+fn action(open: &Protocol, trace: &Trace, action: &Action, is_by_hand: bool) -> Option<String> {
     let name = |node: &NodeId| trace.shown_name(*node);
     let message = |it: &MessageRef| {
         let sent = message_named(trace, *it).and_then(|message| trace.sent(message));
@@ -137,10 +144,15 @@ fn action(trace: &Trace, action: &Action) -> Option<String> {
         }
     };
     let what = match &action.act {
-        Act::Idle(_) => return None,
+        Act::Idle(_) | Act::Wait(_) => return None,
         Act::Drop(it) => return Some(say!("pin.lost", message = message(it))),
         Act::Duplicate(it) => return Some(say!("pin.duplicated", message = message(it))),
         Act::Delay(it, by) => return Some(say!("pin.delayed", message = message(it), by)),
+        Act::Deliver(it) if is_by_hand => say!("pin.received", message = message(it)),
+        Act::Timeout(node) if let Some(what) = open.timer_label(trace, *node, action.after_turn) => {
+            say!("pin.command", node = name(node), what)
+        }
+        Act::Timeout(node) => say!("pin.timeout", node = name(node)),
         Act::Deliver(it) => return Some(say!("pin.delivered", message = message(it))),
         Act::Crash(node) | Act::CrashAfter(node, _) => say!("pin.crash", node = name(node)),
         Act::Restart(node) => say!("pin.restart", node = name(node)),
@@ -148,7 +160,13 @@ fn action(trace: &Trace, action: &Action) -> Option<String> {
         Act::Pause(node) => say!("pin.pause", node = name(node)),
         Act::Resume(node) => say!("pin.resume", node = name(node)),
         Act::SetClock(node, _) => say!("pin.clock", node = name(node)),
-        Act::Order { node, what, .. } => say!("pin.command", node = name(node), what),
+        Act::Order { node, what, number } => {
+            say!(
+                "pin.command",
+                node = name(node),
+                what = open.command_label(trace.name(*node), what, *number)
+            )
+        }
         Act::Partition { .. } | Act::Cut { .. } => say!("pin.partition").to_owned(),
         Act::Join { .. } | Act::Heal { .. } => say!("pin.reconnection").to_owned(),
         _ => say!("pin.action").to_owned(),

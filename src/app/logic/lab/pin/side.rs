@@ -36,18 +36,8 @@ impl<'a> Side<'a> {
     /// Describes `event` without its node. A message has the label that the diagram gives it.
     pub(super) fn describe(&self, event: EventId) -> String {
         let trace = self.trace;
-        if trace.kind(event) == EventKind::Local
-            && let Some(step) = self.replay.as_ref().and_then(|replay| replay.explain(event))
-        {
-            // A command's event is labelled with its bare name. Other labels begin with a verb.
-            return match step
-                .title
-                .strip_prefix(trace.shown_name(step.node))
-                .and_then(|it| it.strip_prefix(' '))
-            {
-                Some(what) if step.events.start == event.index() => what.to_owned(),
-                _ => trace.spoken_label(event),
-            };
+        if trace.kind(event) == EventKind::Local && self.replay.is_some() {
+            return rules::command(self.model, event).unwrap_or_else(|| trace.spoken_label(event));
         }
         let Some(message) = trace.message(event) else { return what_happened(trace, event) };
         let label = carried(self.model.engine(), message);

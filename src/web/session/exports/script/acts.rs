@@ -10,7 +10,7 @@ use wasm_bindgen::{JsCast, JsValue};
 /// The names of all interventions (acts) that a script can apply. The error message for an unknown name lists
 /// them.
 const ACTS: &str = "assume, turn, deliver, drop, duplicate, delay, choose, choose-timer, choose-script, crash, crash-after, restart, \
-                    pause, resume, set-clock, set-speed, cut, heal, partition, join, only, wait, idle, order, timeout, end";
+                    wipe, pause, resume, set-clock, set-speed, cut, heal, partition, join, only, wait, idle, order, timeout, end";
 
 /// Parses an act from a JavaScript object.
 ///

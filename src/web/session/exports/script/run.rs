@@ -85,6 +85,7 @@ impl ScriptedRun {
         })?;
         let settings = Settings { dials: dials.unwrap_or_default(), ..Settings::default() };
         let spec = RunSpec::new(scene, seed, settings, Tape::default())?;
+        spec.check_limits()?;
         refuse_sandbox(&spec)?;
         let view = View { clock: spec.scene.clock.to_owned(), ..View::default() };
         Ok(Self { run: Recording::new(Arc::new(spec.setup())), spec, view, link_differs: false })

@@ -16,7 +16,7 @@ export type Act =
   | { act: "choose-script" }
   | { act: "end" }
   | { act: "wait"; until_ns: number }
-  | { act: "choose-timer" | "crash" | "restart" | "pause" | "resume"; node: number }
+  | { act: "choose-timer" | "crash" | "restart" | "wipe" | "pause" | "resume"; node: number }
   | { act: "idle"; at_ns: number }
   | { act: "timeout"; node: number }
   | { act: "order"; node: number; what: string; number: number }
