@@ -53,7 +53,7 @@ async function breakProgram(page, example, loaded, failure) {
 
 /** Each screenshot's URL and optional setup function. @type {Record<string, [string, ((page: Page) => Promise<unknown>)?]>} */
 const PICTURES = {
-  playground: ["#draw", async (page) => writeFileSync(inRepository("docs/pictures/playground.gif"), await recordPlayground(page))],
+  playground: ["#home/paxos/rule", async (page) => writeFileSync(inRepository("docs/pictures/playground.gif"), await recordPlayground(page))],
   play: ["?embed#play", async (page) => {
     for (const name of ["The network is reliable", "Retry"]) await page.getByRole("switch", { name }).click();
     await button(page, "Play").click();
@@ -72,7 +72,7 @@ const PICTURES = {
   "lab-rule": ["#home/two-phase-commit", async (page) => {
     await page.getByRole("switch").first().click();
     await page.getByRole("combobox", { name: "If no decision arrives" }).selectOption({ label: "Abort alone" });
-    await page.getByText("Agreement is violated.").first().waitFor();
+    await page.locator(".stage-caption", { hasText: /^Agreement is violated/ }).waitFor();
     await tapLastDot(page, "Vega");
     await page.getByRole("heading", { name: "Vega's timer expires" }).waitFor();
   }],

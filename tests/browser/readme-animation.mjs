@@ -1,5 +1,5 @@
-/*! Records the README's animation for `cargo xtask manual-pictures`: drawing a diagram, running it and flipping a switch,
- * and then stepping through Raft with its rules.
+/*! Records the README's animation for `cargo xtask manual-pictures`: striking out a rule of Paxos and finding a failure,
+ * and then drawing a diagram, running it and flipping a switch.
  *
  * Each frame is a screenshot with a fixed duration, so the result does not depend on the machine's speed.
  */
@@ -7,7 +7,7 @@
 import gifenc from "gifenc";
 import { PNG } from "pngjs";
 import { grid } from "./sketch.mjs";
-import { button, switchOf } from "./words.mjs";
+import { button, settled, switchOf } from "./words.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("playwright-core").Locator} Locator */
@@ -138,13 +138,23 @@ function encode(frames) {
   return gif.bytes();
 }
 
-/** Records the animation in a page that shows Draw, and returns it as a GIF. @param {Page} page */
-export async function recordPlayground(page) {
-  await page.setViewportSize(VIEWPORT);
+/** Strikes out the rule that a proposer waits for a majority, and searches for a run that then fails. @param {Recorder} recorder */
+async function breakPaxos(recorder) {
+  const { page } = recorder;
+  const find = page.getByRole("menuitem", { name: "Find a failure" });
+  await recorder.show(2_500);
+  await recorder.click(page.locator("[data-safeguard=majority]"), page.locator(".struck-rule"), 2_500);
+  await recorder.click(button(page, "Menu of Agreement"), find, 600);
+  await recorder.click(find, page.locator("[data-search=found]"), 8_000);
+}
+
+/** Draws and runs a diagram, and loses one of its messages. @param {Recorder} recorder */
+async function breakDrawing(recorder) {
+  const { page } = recorder;
+  await page.getByRole("link", { name: "Draw", exact: true }).click();
   await button(page, "Clear").click();
-  await page.evaluate(showPointer);
-  const recorder = new Recorder(page, [240, 240]);
   await page.mouse.move(...recorder.position);
+  await page.waitForTimeout(1_500);
   await recorder.show(700);
   for (const [from, to] of MESSAGES) {
     // Measure the grid each time, because timestamps can move the lanes.
@@ -154,13 +164,23 @@ export async function recordPlayground(page) {
   const reliable = switchOf(page, "The network is reliable");
   await recorder.click(button(page, "Run"), reliable, 1_800);
   await recorder.click(reliable, page.locator(".drawing-differences").getByText(/lost/).first(), 3_500);
+}
 
-  const raft = page.getByRole("dialog").getByRole("link", { name: /^Raft/ });
-  const rule = (/** @type {RegExp} */ title) => page.getByRole("region", { name: "Rule" }).getByRole("heading", { name: title });
-  await recorder.click(button(page, "Protocols"), raft, 600);
-  await recorder.click(raft, button(page, "Leader crashes"), 800);
-  await recorder.click(button(page, "Leader crashes"), page.getByText(/key event 1 of/).first(), 1_200);
-  await recorder.click(button(page, "Step"), rule(/election timer expires/), 3_000);
-  await recorder.click(button(page, "Step"), rule(/receives RequestVote/), 6_000);
+/** Records the animation in a page that shows Paxos with its rule panel, and returns it as a GIF. @param {Page} page */
+export async function recordPlayground(page) {
+  await page.setViewportSize(VIEWPORT);
+  // Go back from the end of the healthy run to Bo's first promise. The page ignores keys once the pointer's popover is open.
+  await page.locator(".rule-code").first().waitFor();
+  for (let step = 0; step < 8; step++) {
+    await page.keyboard.press(",");
+    await settled(page);
+  }
+  await page.locator(".stage-caption", { hasText: /^Bo waits.*promises/ }).waitFor();
+  await page.waitForTimeout(1_500);
+  await page.evaluate(showPointer);
+  const recorder = new Recorder(page, [640, 130]);
+  await page.mouse.move(...recorder.position);
+  await breakPaxos(recorder);
+  await breakDrawing(recorder);
   return encode(recorder.frames);
 }

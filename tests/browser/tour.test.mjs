@@ -36,12 +36,32 @@ async function startPredicting(page) {
   await ruleSays(page, /^What does Vega do\?/);
 }
 
-pageTest("the README's experiment shows why Orion waits, and ends with a question", LAPTOP, async ({ page }) => {
+pageTest("the README's experiment strikes out a rule, compares the two runs, and finds a failure", { ...LAPTOP, hash: "#home/paxos" }, async ({ page }) => {
+  await button(page, "What if…").click();
+  await page.getByRole("menuitem", { name: "Adopt a reported value" }).click();
+  await headlineSays(page, /so Rome is chosen/);
+  for (const headline of [/breaks that rule, and proposes Oslo/, /they accept Oslo too/, /^Agreement is violated/]) {
+    await button(page, "Step").click();
+    await headlineSays(page, headline);
+  }
+  await button(page, "Compare").click();
+  await eventually.match(() => page.locator(".pin-title").first().innerText(), /Healthy run\s+All properties hold/);
+
+  await button(page, "What if…").click();
+  await page.getByRole("menuitem", { name: "Store the accepted value" }).click();
+  await button(page, "Menu of Agreement").click();
+  await page.getByRole("menuitem", { name: "Find a failure" }).click();
+  assert.match(await page.locator("[data-search=found]").innerText(), /^Found a small run that violates Agreement/);
+  await headlineSays(page, /^Agreement is violated/);
+});
+
+pageTest("a restarted coordinator ends the wait, and Predict then asks a question", LAPTOP, async ({ page }) => {
   await playScenario(page, "Coordinator crashes", 3);
   await showsRule(page, /^Orion's timer expires/, /keep waiting/);
   await button(page, "Step").click();
   await headlineSays(page, /^Termination is blocked/);
-  await button(page, "Restart Coordinator").click();
+  await button(page, "Node actions").click();
+  await page.getByRole("menuitem", { name: "Restart Coordinator" }).click();
   await headlineSays(page, /found its decision on disk.*commits/);
   await startPredicting(page);
 });
@@ -66,10 +86,32 @@ pageTest("the tour explains a violation by its rule, and marks a wrong predictio
   await playScenario(page, "Coordinator crashes", 3);
   await button(page, "Step").click();
   await headlineSays(page, /^Termination is blocked/);
-  await policy.selectOption({ label: "Ask the other nodes" });
-  await eventually.match(() => page.locator(".stage-effect").innerText(), /Ask the other nodes/);
-  await headlineSays(page, /^Termination is blocked/);
   await startPredicting(page);
   await page.getByRole("button", { name: "Votes no" }).click();
   await ruleSays(page, /This test ruled out your answer/);
+});
+
+pageTest("the tour composes two runs of Paxos, in which the order of messages decides the value", { ...LAPTOP, hash: "#home/paxos" }, async ({ page }) => {
+  const choose = async (/** @type {string} */ node, /** @type {string} */ name, /** @type {RegExp} */ headline) => {
+    await button(page, `Actions for ${node}…`).click();
+    await page.getByRole("menuitem", { name }).first().click();
+    await headlineSays(page, headline);
+  };
+  const proposeBoth = async () => {
+    await button(page, "Empty run").click();
+    await choose("Ann", "Propose Rome", /^Ann wants Rome/);
+    await choose("Bo", "Propose Oslo", /^Bo wants Oslo/);
+  };
+  await proposeBoth();
+  await choose("Vega", "Receive “Prepare 2” from Bo", /^Vega promises ballot 2/);
+  await choose("Vega", "Receive “Prepare 1” from Ann", /^Vega refuses ballot 1/);
+  await button(page, "Run").click();
+  await headlineSays(page, /Oslo is chosen\. All properties hold/);
+
+  await proposeBoth();
+  for (const node of ["Vega", "Lyra"]) await choose(node, "Receive “Prepare 1”", new RegExp(`^${node} promises ballot 1`));
+  for (const headline of [/^Ann waits/, /^Ann has a majority/]) await choose("Ann", "Receive “Promise 1”", headline);
+  for (const node of ["Vega", "Lyra"]) await choose(node, "Receive “Accept 1", new RegExp(`^${node} accepts`));
+  await button(page, "Run").click();
+  await headlineSays(page, /Rome is chosen\. All properties hold/);
 });
