@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
 import { ALL, pageTest } from "./harness.mjs";
-import { listedScenes, tab, tools } from "./lab.mjs";
+import { offeredScenes, tab, tools } from "./lab.mjs";
 import { LEGACY_SCENES, at, button, dialog, eventually, scene, settled, started, step, turn } from "./words.mjs";
 
 const SCENES = ["telemetry", "last-write-wins", "crossed-letters", "clock-sync"];
@@ -11,7 +11,7 @@ const SCENES = ["telemetry", "last-write-wins", "crossed-letters", "clock-sync"]
 for (const [half, colorScheme] of firstUnlessExtended(["light", "dark"]).entries()) {
   const which = ALL ? "half of all scenes" : "two scenes";
   pageTest(`axe finds nothing on ${which} or in the Lab's dialogs, ${colorScheme}`, { colorScheme }, async ({ page, expectAccessible, screenshot }) => {
-    const listed = await listedScenes(page);
+    const listed = await offeredScenes(page);
     assert.deepEqual(SCENES.filter((id) => !listed.includes(id)), SCENES.filter((id) => LEGACY_SCENES.includes(id)));
     // The themes share the scenes. The full size has those of `SCENES` in both.
     const own = (ids) => ids.filter((_, nth) => nth % 2 === half);

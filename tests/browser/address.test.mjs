@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { code } from "./editor.mjs";
 import { BLANK, pageTest } from "./harness.mjs";
-import { chooseScene, galleryButton, shownScene } from "./lab.mjs";
+import { chooseScene, galleryButton, nodeAction, shownScene } from "./lab.mjs";
 import { eventually, fromExercises, fromHeaderMenu, section, share, switchOf, toLab } from "./words.mjs";
 
 const go = (page, hash) => page.evaluate((to) => (location.hash = to), hash);
@@ -82,7 +82,7 @@ pageTest("the Lab offers no earlier run that another lesson has replaced", { gui
 pageTest("a protocol's run survives a reload, Back and a shared link", { guided: true, calm: true, hash: "#home/crdt" }, async ({ page, another }) => {
   const title = (tab, name) => tab.getByRole("heading", { level: 1, name }).waitFor();
   await switchOf(page, "The network is reliable").click();
-  await button(page, "Add at Bo").click();
+  await nodeAction(page, "Bo", /^Add/);
   const { hash, fragment } = await share(page);
   await go(page, "#home/raft");
   await title(page, "Raft");
@@ -110,12 +110,12 @@ pageTest("Back and a reload keep an action that the address does not show yet", 
   const shown = async () => (await share(page)).fragment;
   const away = async (leave) => {
     await leave();
-    await button(page, "Add at Bo").waitFor({ state: "detached" });
+    await button(page, "Actions for Bo…").waitFor({ state: "detached" });
     await page.goBack();
   };
   for (const leaveAndReturn of [() => page.reload(), () => away(() => section(page, "Course").click()), () => away(() => go(page, "#home/raft"))]) {
-    await button(page, "Add at Bo").click();
-    await button(page, "Add at Bo").click();
+    await nodeAction(page, "Bo", /^Add/);
+    await nodeAction(page, "Bo", /^Add/);
     const latest = await shown();
     assert.notEqual(new URL(page.url()).hash, latest);
     await leaveAndReturn();

@@ -1,8 +1,8 @@
-/*! Tests the menus of a protocol's dots, messages and lane names, and the tools that ask for a tap. Native tests check the runs. */
+/*! Tests the menus of a protocol's dots, messages and lane names. Native tests check the runs. */
 
 import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";
-import { addFault, tools } from "./lab.mjs";
+import { dotOf, tools } from "./lab.mjs";
 import { button, eventually, settled } from "./words.mjs";
 
 const LAPTOP = { guided: true, calm: true, viewport: { width: 1366, height: 657 }, hash: "#home/two-phase-commit" };
@@ -11,26 +11,20 @@ const PHONE = { ...LAPTOP, touch: true, viewport: { width: 390, height: 664 } };
 const item = (page, name) => page.getByRole("menuitem", { name });
 const sentence = (page) => page.locator(".stage-effect").innerText();
 
-/** Chooses the tool `name`, and returns the middle of the ring around the first dot, which is the coordinator's. */
-async function firstRing(page, name) {
-  await addFault(page, name);
-  await settled(page);
-  const { x, y, width, height } = await page.locator(".of-dot").first().boundingBox();
-  return [x + width / 2, y + height / 2];
-}
-
-pageTest("a dot offers a crash and a clock change, and a repair has a button only while it applies", LAPTOP, async ({ page, expectAccessible }) => {
-  const dot = await firstRing(page, "Crash");
-  await page.keyboard.press("Escape");
-  await page.locator(".of-dot").first().waitFor({ state: "detached" });
+pageTest("a dot offers a crash and a clock change, and a repair is listed only while it applies", LAPTOP, async ({ page, expectAccessible }) => {
+  const dot = await dotOf(page, "Coordinator", "first");
   await page.mouse.click(...dot);
   await item(page, "Set clock…").waitFor();
   await expectAccessible();
-  assert.equal(await button(page, "Restart Coordinator").count(), 0);
   await item(page, "Crash here").click();
   await eventually.match(() => sentence(page), /You crashed Coordinator at /);
-  await button(page, "Restart Coordinator").click();
-  await button(page, "Restart Coordinator").waitFor({ state: "detached" });
+  await button(page, "Node actions").click();
+  await item(page, "Restart Coordinator").click();
+  await eventually.match(() => sentence(page), /You restarted Coordinator/);
+  await button(page, "Node actions").click();
+  await item(page, /^Vega$/).waitFor();
+  assert.equal(await item(page, "Restart Coordinator").count(), 0);
+  await page.keyboard.press("Escape");
 
   await button(page, "Reset").click();
   await settled(page);
@@ -75,22 +69,31 @@ pageTest("a protocol's menus offer Details only with the tools", LAPTOP, async (
   assert.equal(await hasDetails(), true);
 });
 
-pageTest("on a phone, Partition asks for a tap, and a message can be duplicated", PHONE, async ({ page }) => {
-  const dot = await firstRing(page, "Partition");
-  await page.getByText("Tap an event to partition its node there").waitFor();
-  await page.touchscreen.tap(...dot);
-  await item(page, "Partition off Coordinator and Vega").tap();
-  await button(page, /^Reconnect Coordinator and Vega/).waitFor();
+pageTest("on a phone, a dot offers a partition, and a message can be duplicated", PHONE, async ({ page }) => {
+  await page.touchscreen.tap(...(await dotOf(page, "Coordinator", "first")));
+  await item(page, "Partition…").press("Enter");
+  await item(page, "Partition off Coordinator and Vega").press("Enter");
+  await button(page, "Node actions").tap();
+  await item(page, "Reconnect Coordinator and Vega").waitFor();
+  await page.keyboard.press("Escape");
   await button(page, "Undo").tap();
   await page.locator(".of-message").first().press("Enter");
   await item(page, "Duplicate").tap();
   await eventually.match(() => sentence(page), /You duplicated /);
 });
 
-pageTest("in a low window, Crash scrolls its prompt into view", { ...LAPTOP, query: "?embed", viewport: { width: 900, height: 540 } }, async ({ page }) => {
-  const top = async () => (await page.locator(".pane-body").boundingBox()).y;
-  await button(page, "Add fault").evaluate((it) => it.scrollIntoView());
-  assert.ok((await top()) < 0);
-  await addFault(page, "Crash");
-  await eventually.ok(async () => (await page.locator(".tool-prompt").boundingBox()).y > -1);
+pageTest("on a phone, a double tap does not choose from the menu that it opens", PHONE, async ({ page }) => {
+  const opener = button(page, "Node actions");
+  await opener.evaluate((it) => it.scrollIntoView({ block: "end" }));
+  const { x, y, width } = await opener.boundingBox();
+  const place = [x + width / 2, y + 4];
+  // A loaded machine cannot tap twice in time, so all clicks report the same time.
+  await page.evaluate(() => Object.defineProperty(MouseEvent.prototype, "timeStamp", { get: () => 0 }));
+  await page.touchscreen.tap(...place);
+  await item(page, "Vega").waitFor();
+  assert.equal(await page.evaluate((at) => document.elementFromPoint(...at).role, place), "menuitem");
+  await page.touchscreen.tap(...place);
+  await settled(page);
+  assert.equal(await page.getByRole("menu").getAttribute("aria-label"), "Node actions");
+  assert.equal((await item(page, "Vega").boundingBox()).height, 44);
 });

@@ -146,7 +146,7 @@ if (ALL) pageTest("a node crashes and starts again from its menu, and is badged 
   await map(page).getByRole("button", { name: /^Bob/ }).click();
   const menu = page.getByRole("menu", { name: "Node Bob" });
   await menu.getByText("down").waitFor();
-  await eventually.ok(() => menu.getByRole("menuitem", { name: "Crash" }).isDisabled());
+  await eventually.equal(() => menu.getByRole("menuitem", { name: "Crash" }).count(), 0);
   await menu.getByRole("menuitem", { name: "Restart" }).click();
   await toEnd(page);
   await eventually.equal(() => map(page).locator(".node.crashed").count(), 0);
@@ -184,7 +184,8 @@ pageTest("a link is cut and healed from its menu", async ({ page }) => {
   const [, one, other] = /(Vega).*(Lyra)/.exec(words);
   await map(page).getByRole("button", { name: new RegExp(`^${one}\\b`) }).first().focus();
   await page.keyboard.press("Enter");
-  await page.getByRole("menuitem", { name: "Links…" }).click();
+  await page.getByRole("menuitem", { name: "Partition…" }).click();
+  await page.getByRole("menuitem", { name: "One link…" }).click();
   await page.getByRole("menu", { name: `Links of ${one}` }).getByRole("menuitem", { name: `to ${other}` }).click();
   await page.getByRole("menuitem", { name: "Heal" }).click();
   await eventually.match(() => status(page), /is being healed/);

@@ -8,27 +8,36 @@ export const galleryButton = (page) => page.locator(".to-gallery");
 /** Returns the id of the scene or lesson that the Lab shows. */
 export const shownScene = (page) => page.locator(".scene").getAttribute("data-id");
 
-/** Unfolds the open gallery's list of all simulations, and waits for it to load. */
+/** The scenes that the gallery's list omits, and the palette offers. */
+const REPEATED_SCENES = ["thruster", "failover", "answer-first", "audit", "ghost", "two-questions", "in-doubt", "raft", "debris", "shop", "switches"];
+
+/** Unfolds the open gallery's list of other simulations, and waits for it to load. */
 async function unfoldList(page) {
   await page.locator(".gallery-others").evaluate((list) => (list.open = true));
   await page.locator(".gallery-others button").first().waitFor();
 }
 
-/** Returns the ids in the gallery's list of all simulations. */
-export async function listedScenes(page) {
+/** Returns the ids that `chooseScene` can open, beginning with the gallery's list. */
+export async function offeredScenes(page) {
   await galleryButton(page).click();
   await unfoldList(page);
   const ids = await page.locator(".gallery-others button").evaluateAll((all) => all.map((it) => it.value));
   await page.keyboard.press("Escape");
   await page.locator(".gallery-others").waitFor({ state: "detached" });
-  return ids;
+  return [...ids, ...REPEATED_SCENES];
 }
 
-/** Chooses from the gallery's list of all simulations, without moving the focus or the pointer. */
+/** Chooses from the gallery's list of simulations, or else from the palette, without moving the pointer. */
 export async function chooseScene(page, id) {
-  await galleryButton(page).dispatchEvent("click");
-  await unfoldList(page);
-  await page.locator(`.gallery-others [value="${id}"]`).dispatchEvent("click");
+  if (REPEATED_SCENES.includes(id)) {
+    await page.keyboard.press("Control+k");
+    await page.locator("#palette[open]").getByRole("textbox", { name: /^Search/ }).fill(id);
+    await page.locator(`#palette [value="${id}"]`).dispatchEvent("click");
+  } else {
+    await galleryButton(page).dispatchEvent("click");
+    await unfoldList(page);
+    await page.locator(`.gallery-others [value="${id}"]`).dispatchEvent("click");
+  }
   await page.locator(`.scene[data-id="${id}"][aria-busy=false]`).waitFor();
 }
 
@@ -38,22 +47,36 @@ export async function tools(page) {
   if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.click();
 }
 
-/** Chooses "Crash" or "Partition" in a protocol or a drawing. The diagram then waits for a tap. */
-export async function addFault(page, name) {
-  await page.getByRole("button", { name: "Add fault", exact: true }).click();
-  await page.getByRole("menuitem", { name, exact: true }).click();
+/** Chooses `item` from the menu of `node`, by way of the button below the picture. */
+export async function nodeAction(page, node, item) {
+  await page.getByRole("button", { name: "Node actions", exact: true }).press("Enter");
+  await page.getByRole("menu", { name: "Node actions" }).getByRole("menuitem", { name: node, exact: true }).press("Enter");
+  await page.getByRole("menuitem", { name: item, exact: true }).press("Enter");
 }
 
-/** Taps the last dot on the lane of `node` in a protocol. Only a chosen tool gives the dots elements, so it borrows one. */
+/** Returns the middle of the "first" or the "last" dot on the lane of `node`. Only the focused dot has an element. */
+export async function dotOf(page, node, end) {
+  const stop = page.locator(".event-stop");
+  const middle = async (locator) => {
+    await settled(page);
+    const { x, y, width, height } = await locator.boundingBox();
+    return [x + width / 2, y + height / 2];
+  };
+  await page.getByRole("group", { name: "Events and messages" }).press("ArrowLeft");
+  const [, lane] = await middle(page.getByRole("button", { name: `Actions for ${node}…` }));
+  for (let [, y] = await middle(stop); Math.abs(y - lane) > 2; [, y] = await middle(stop)) {
+    await stop.press(y > lane ? "ArrowUp" : "ArrowDown");
+  }
+  // A dot can have several events, so a key may leave the focus in place.
+  for (let press = 0; press < 16; press += 1) await page.keyboard.press(end === "first" ? "ArrowLeft" : "ArrowRight");
+  const dot = await middle(stop);
+  await stop.blur();
+  return dot;
+}
+
+/** Taps the last dot on the lane of `node` in a protocol. */
 export async function tapLastDot(page, node) {
-  await addFault(page, "Crash");
-  await settled(page);
-  const middles = (locator) => locator.evaluateAll((all) => all.map((it) => it.getBoundingClientRect()).map((box) => [box.x + box.width / 2, box.y + box.height / 2]));
-  const [[, lane]] = await middles(page.getByRole("button", { name: `Actions for ${node}…` }));
-  const dot = (await middles(page.locator(".of-dot"))).findLast(([, y]) => Math.abs(y - lane) < 2);
-  await page.keyboard.press("Escape");
-  await page.locator(".of-dot").first().waitFor({ state: "detached" });
-  await page.mouse.click(...dot);
+  await page.mouse.click(...(await dotOf(page, node, "last")));
 }
 
 /** Shows a tab beside the stage. */

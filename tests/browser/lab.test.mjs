@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
 import { ALL, pageTest } from "./harness.mjs";
-import { chooseScene, tab, unfold } from "./lab.mjs";
+import { chooseScene, nodeAction, tab, unfold } from "./lab.mjs";
 import { button, eventually, scene, settled, step, switchOf, turn, until } from "./words.mjs";
 
 /** Runs in the page. Returns the name and bounds of each visible control below the header, excluding those in the picture. */
@@ -40,8 +40,8 @@ for (const [width, height, colorScheme] of [[1366, 657, "light"], [390, 664, "da
     await expectAccessible();
     await press(button(page, "Undo"));
     await eventually.equal(() => secure.getAttribute("aria-checked"), "true");
-    await press(button(page, "Partition"));
-    await press(page.getByRole("menuitem", { name: "Partition off Draco" }));
+    await nodeAction(page, "Draco", "Partition…");
+    await page.getByRole("menuitem", { name: "Partition off Draco", exact: true }).press("Enter");
     await page.locator(".claims .broken").getByText("has every note").waitFor();
     await page.getByRole("group", { name: "Events and messages" }).press("Enter");
     await page.locator(".event-stop").press("Enter");
@@ -133,7 +133,7 @@ pageTest("a selected scene plays, and clicking a broken claim seeks to the viola
   await eventually.ok(async () => (await turn(page)) < end);
   await eventually.equal(() => page.locator(".stage-caption").innerText(), "Vega: one command, two burns.");
   await button(page, "Step back").click();
-  await claim.getByText(/^(Not violated|Holds)/).waitFor();
+  await claim.getByText(/^Holds/).waitFor();
   await page.locator(".claims-more").click();
   await page.locator(".claims").getByText("In the end, Vega's state matches").waitFor();
   await page.getByRole("combobox", { name: "Speed multiplier" }).selectOption("¼×");

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { EXTENDED } from "./extended.mjs";
 import { ALL, pageTest } from "./harness.mjs";
-import { listedScenes, shownScene, stage, tab, tools, unfold } from "./lab.mjs";
+import { offeredScenes, shownScene, stage, tab, tools, unfold } from "./lab.mjs";
 import { at, button, dialog, eventually, scene, status, step, switchOf, turn } from "./words.mjs";
 
 pageTest("everything that the design names has its name", async ({ page }) => {
@@ -163,15 +163,17 @@ if (ALL) pageTest("a claim that is broken shows where", async ({ page }) => {
 const SAMPLE = [
   // Scenes with wide or many dials.
   "promises", "shop",
+  // A scene with its own picture.
+  "debris",
   // Scenes whose lessons run programs, which must not replace the scene.
   "code-reading", "six-worlds", "two-generals", "models", "traitor",
   // A scene that borrows another scene's lesson, two lessons that only run programs, and the sandbox.
-  "firewall", "delivery", "paxos", "sandbox",
+  "firewall", "delivery", "chain", "sandbox",
 ];
 
 pageTest("each scene opens with its lesson, its dials fit their panel, and a scene that was left is as it was", async ({ page }) => {
-  const scenes = await listedScenes(page);
-  assert.ok(scenes.includes("promises"), `${scenes}`);
+  const scenes = await offeredScenes(page);
+  assert.deepEqual(SAMPLE.filter((id) => !scenes.includes(id)), []);
   const wide = [];
   for (const id of EXTENDED ? scenes : scenes.filter((id) => id === scenes[0] || SAMPLE.includes(id))) {
     await tab(page, "Lesson");

@@ -73,7 +73,7 @@ pageTest("Escape closes a menu and gives the focus back", async ({ page }) => {
   await network.getByRole("button", { name: /^Alice/ }).focus();
   await page.keyboard.press("Enter");
   await page.getByRole("menu", { name: "Node Alice" }).waitFor();
-  await until(() => page.evaluate(() => document.activeElement.textContent === "Run to this node's next event"), "focus in the menu");
+  await until(() => page.evaluate(() => document.activeElement.textContent === "Crash"), "focus in the menu");
   await page.keyboard.press("Escape");
   await until(() => page.evaluate(() => document.activeElement.id === "node-0"), "focus on the node again");
 });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { pageTest } from "./harness.mjs";
-import { addFault, shownScene, tools, unfold } from "./lab.mjs";
+import { nodeAction, shownScene, tools, unfold } from "./lab.mjs";
 import { button, eventually, settled, switchOf, turn } from "./words.mjs";
 
 const LAPTOP = { guided: true, calm: true, viewport: { width: 1366, height: 657 } };
@@ -49,9 +49,9 @@ pageTest("a protocol from the gallery survives loss, and breaks with one setting
   await eventually.match(() => page.locator(".properties li").first().innerText(), /^Agreement\s+violated/);
 
   await button(page, "Protocols").click();
-  await page.getByText("All simulations in the course").click();
-  await button(page, "Two-phase commit (2PC), without retransmission").click();
-  await eventually.equal(() => shownScene(page), "in-doubt");
+  await page.getByText("Other simulations in the course").click();
+  await page.locator(".gallery-others [value=herd]").click();
+  await eventually.equal(() => shownScene(page), "herd");
 });
 
 pageTest("a lesson and its protocol link to each other, and a phone shows a control with its effect", { ...PHONE, hash: "#in-doubt/summary" }, async ({ page }) => {
@@ -71,7 +71,7 @@ pageTest("a lesson and its protocol link to each other, and a phone shows a cont
 pageTest("an embedded protocol has its commands and no gallery", { ...LAPTOP, query: "?embed", hash: "#home/raft" }, async ({ page }) => {
   await title(page, "Raft").waitFor();
   const end = await turn(page);
-  await button(page, "Write").click();
+  await nodeAction(page, "Alice", /^Write/);
   await eventually.ok(async () => (await turn(page)) > end);
   assert.equal(await button(page, "Protocols").count(), 0);
   assert.equal(await page.getByRole("link", { name: "Live Raft cluster" }).getAttribute("target"), "_blank");
@@ -85,8 +85,7 @@ pageTest("an export shows the run after Undo, even while the metrics cover the d
   };
   await title(page, "Two-phase commit").waitFor();
   await tools(page);
-  await addFault(page, "Crash");
-  await page.getByRole("button", { name: /^Coordinator, / }).click();
+  await nodeAction(page, "Coordinator", "Crash");
   await settled(page);
   assert.match(await exported(), /Coordinator[^"]* crashes/);
   await button(page, "Metrics").click();
@@ -141,7 +140,7 @@ pageTest("the arrow keys reach every message of a crowded diagram", { ...LAPTOP,
   const buttons = page.locator(".of-message");
   await title(page, "Raft").waitFor();
   await page.keyboard.press("e");
-  await page.getByRole("button", { name: "Write", exact: true }).click();
+  await nodeAction(page, "Alice", /^Write/);
   await page.keyboard.press("e");
   await eventually.equal(() => buttons.count(), 60);
   await buttons.first().focus();

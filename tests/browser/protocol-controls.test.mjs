@@ -21,17 +21,18 @@ async function box(page, selector) {
 for (const [name, options] of [["laptop", LAPTOP], ["phone", PHONE]]) {
   pageTest(`on a ${name}, a scenario steps through its captions to an amber verdict, and the picture stays in place`, options, async ({ page, expectAccessible }) => {
     await eventually.match(() => details(page), /^A coordinator collects votes/);
-    assert.deepEqual(await outOfSight(page, [".stage-headline", ".pane-body", ".scenario-row > button"]), []);
+    assert.deepEqual(await outOfSight(page, [".stage-headline", ".pane-body", ".lab-scenarios", ".to-empty", "#what-if", "#node-actions"]), []);
     const { height } = await box(page, ".pane-body");
     assert.ok(height >= 375, `${height}`);
 
-    const scenario = button(page, "Coordinator crashes");
+    const scenario = page.locator(".scenario-row > button", { hasText: "Coordinator crashes" });
     // The rule panel would open on a laptop, and take some of the picture's width.
     for (const isOpen of [true, false]) {
       await button(page, "Rule").click();
       await eventually.equal(() => button(page, "Rule").getAttribute("aria-pressed"), String(isOpen));
     }
-    await scenario.click();
+    if (name === "phone") await button(page, "Scenarios").click();
+    await (name === "phone" ? page.getByRole("menuitemradio", { name: "Coordinator crashes" }) : scenario).click();
     await eventually.match(() => details(page), /key event 1 of 3/);
     const picture = await box(page, ".pane-body");
     // On a phone, the lanes get the space that a scenario's shorter texts leave.

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { BLANK, pageTest } from "./harness.mjs";
-import { addFault } from "./lab.mjs";
+import { dotOf } from "./lab.mjs";
 import { MOUNT } from "./serve.mjs";
 import { outOfSight } from "./sight.mjs";
 import { button, eventually, settled, started } from "./words.mjs";
@@ -30,23 +30,6 @@ async function stepToVote(page) {
     await button(page, "Step").click();
   }
   await eventually.equal(() => title(page), "Orion receives RequestVote");
-}
-
-/**
- * Returns the middle of each dot, in the order of the run.
- *
- * @param {Page} page
- * @returns {Promise<[number, number][]>}
- */
-async function dots(page) {
-  await addFault(page, "Crash");
-  await settled(page);
-  const boxes = await page.locator(".of-dot").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
-  await page.keyboard.press("Escape");
-  await page.locator(".of-dot").first().waitFor({ state: "detached" });
-  // A dot has a ring for each of its events.
-  const distinct = boxes.filter(({ x, y }, index) => x !== boxes[index - 1]?.x || y !== boxes[index - 1].y);
-  return distinct.map(({ x, y, width, height }) => [x + width / 2, y + height / 2]);
 }
 
 pageTest("a step opens the panel in place of the cards, and a screen reader gets its facts", { ...LAPTOP, hash: RAFT }, async ({ page, expectAccessible }) => {
@@ -103,7 +86,7 @@ pageTest("the address carries the panel, and a closed panel stays closed after a
 
 pageTest("a double-clicked dot is explained, and can still be compared and crashed", LAPTOP, async ({ page }) => {
   const verdict = await headline(page);
-  await page.mouse.dblclick(...(await dots(page))[1]);
+  await page.mouse.dblclick(...(await dotOf(page, "Vega", "first")));
   await eventually.match(() => title(page), /receives Prepare$/);
   assert.match(await headline(page), /votes yes, because it is able to commit/);
   await eventually.match(() => details(page), /Tap another dot to compare\.$/);
@@ -134,7 +117,7 @@ pageTest("a phone shows the path and the changes on request, and keeps its diagr
 });
 
 pageTest("on a phone, a tapped dot's menu opens the panel", PHONE, async ({ page }) => {
-  await page.touchscreen.tap(...(await dots(page))[1]);
+  await page.touchscreen.tap(...(await dotOf(page, "Vega", "first")));
   await eventually.match(() => headline(page), /votes yes, because it is able to commit/);
   assert.equal(await panel(page).count(), 0);
   await page.getByRole("menuitem", { name: "Show the rule" }).tap();
