@@ -35,6 +35,23 @@ fn headline(model: &Model) -> String {
 }
 
 #[test]
+fn reviewed_run_of_a_rule_that_is_off_by_default_gives_its_reason() {
+    let model = reviewed("fence-writes");
+    assert!(safeguards::may_be_struck(&model) && safeguards::notice(&model).why.is_some());
+    assert!(!safeguards::may_be_struck(&visit("#home/lease")));
+}
+
+#[test]
+fn undoing_a_strike_keeps_the_rule_panel() {
+    let mut model = visit("#home/lease");
+    panel::open(&mut model);
+    panel::list_all(&mut model, true);
+    safeguards::flip(&mut model, "own-release");
+    undo::undo(&mut model);
+    assert!(struck(&model).is_empty() && panel::is_shown(&model));
+}
+
+#[test]
 fn dials_are_those_that_the_rules_declare_without_a_setting() {
     for (id, _) in catalogue::RULES {
         let start = protocols::load(id).unwrap().run.spec.clone();

@@ -12,7 +12,7 @@ use lightcone_words::{say, translate};
 
 pub use self::of_run::struck_in;
 use super::rules::panel;
-use super::{pin, protocol, scenario, search, settings};
+use super::{loaded, pin, protocol, scenario, search, settings};
 use crate::state::msg::view::InstrumentMsg;
 use crate::state::session::Change;
 use crate::state::session::schedule::{Schedule, Source};
@@ -36,12 +36,14 @@ pub struct Notice {
     pub is_locked: bool,
 }
 
-/// Returns whether the open protocol's dials have changed, which may have struck a safeguard.
+/// Returns whether the open protocol's dials have changed, which may have struck a safeguard, or a reviewed run is
+/// open. The run of a safeguard that is off by default changes no dial.
 pub fn may_be_struck(model: &Model) -> bool {
     let dials = &model.session.spec().settings().dials;
     model.features().has_rules
         && protocol::current(model).is_some_and(|it| it.run.spec.settings().dials != *dials)
         || !model.session.spec().struck().is_empty()
+        || loaded::EXPLAINER.get().is_ok_and(|code| (code.reviewed_scenario)(model).is_some())
 }
 
 /// Returns the open protocol's safeguards, or none until its rules have loaded.

@@ -6,6 +6,7 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_words::say;
 
 use super::protocol;
+use super::rules::panel;
 pub(crate) use crate::state::lab::undo::ChangeKind;
 use crate::state::lab::undo::UndoEntry;
 use crate::state::session::StableSelection;
@@ -105,6 +106,8 @@ pub fn is_possible(model: &Model) -> bool {
 pub fn undo(model: &mut Model) {
     let Some(earlier) = is_possible(model).then(|| model.undo.entries.pop()).flatten() else { return };
     let shown = model.shown_now();
+    // The panel is where rules are struck, so it stays to show the rule come back.
+    let keeps_panel = panel::is_shown(model) && earlier.run.struck() != model.session.spec().struck();
     model.update(Msg::Pause);
     let is_at_start = model.position().turn == 0;
     let instant = match earlier.kind == ChangeKind::Restart && is_at_start {
@@ -141,6 +144,9 @@ pub fn undo(model: &mut Model) {
     model.status = say!("lab.undone").to_owned();
     super::effect::record_status(model);
     super::rules::predict::reopen(model);
+    if keeps_panel {
+        panel::open(model);
+    }
 }
 
 /// Returns whether the run has ended or halted, or the open protocol has stopped.

@@ -61,7 +61,9 @@ fn parts(page: Page, notice: &Notice) -> Vec<El> {
         let compare = action(page, "to-why", safeguards::compare);
         parts.push(compare.attr("title", say!("safeguard.compare-hint")).text(say!("safeguard.compare")));
     }
-    parts.extend(notice.companions.iter().map(|text| el("small").text(text)));
+    parts.extend(
+        notice.companions.iter().map(|text| el("small").text(&say!("safeguard.companion", setting = text))),
+    );
     parts.extend(notice.why.map(|(_, why)| el("span").class("struck-why").text(why)));
     parts
 }
