@@ -31,3 +31,14 @@ pageTest("two commands in an empty run are concurrent, and a reload keeps the ch
   assert.equal(await item(/^Receive/).count(), 1);
   assert.equal(await button(page, "Empty run").getAttribute("aria-current"), "true");
 });
+
+pageTest("the diagram comes back once the nodes of a partition are chosen on the map", PHONE, async ({ page }) => {
+  const diagram = page.getByRole("region", { name: "Space-time diagram", exact: true });
+  await button(page, "Actions for Kourou…").tap();
+  await page.getByRole("menuitem", { name: "Partition…" }).tap();
+  await page.getByRole("menuitem", { name: "Choose the nodes…" }).tap();
+  await diagram.waitFor({ state: "hidden" });
+  await page.locator(".mode-bar .primary").tap();
+  await diagram.waitFor();
+  await eventually.match(() => page.locator(".stage-effect").innerText(), /Kourou/);
+});

@@ -366,6 +366,18 @@ fn a_command_is_reported_by_its_label() {
 }
 
 #[test]
+fn losing_a_message_after_a_step_leaves_an_empty_run_paused() {
+    let mut model = emptied("request-retry");
+    choose(&mut model, 0, "Send request");
+    model.dispatch(Msg::Step);
+    let reply = model.engine().in_flight()[0].name;
+    let lose = edits::of_message(&model, reply).into_iter().find(|it| it.label == "Lose");
+    edits::apply(&mut model, &lose.unwrap().edit.unwrap());
+    assert!(model.engine().tape().actions().iter().any(|it| it.act == Act::Drop(reply)));
+    assert!(!model.is_moving() && !protocol::is_at_end(&model));
+}
+
+#[test]
 fn a_commit_needs_only_the_menus() {
     let mut model = emptied(COMMIT);
     choose(&mut model, 0, "Begin");

@@ -138,6 +138,8 @@ pub fn event_sentence(model: &Model, event: EventId) -> String {
         }
         EventKind::Timer => say!("said.s-timer-runs-out", name, label),
         EventKind::Decide => say!("said.decides", name, label),
+        // A label such as `writes to disk` already names the action.
+        EventKind::Write if label.starts_with("writes ") => say!("caption.at-node", name, what = label),
         EventKind::Write => say!("said.writes-to-its-disk", name, label),
         EventKind::Crash => say!("said.crashes-and-loses-its", name),
         EventKind::Restart if trace.label(event) == RESTART_WITHOUT_DISK => say!("caption.wiped", name),

@@ -74,6 +74,8 @@ pub(crate) struct Menus {
     pub group: RwSignal<Option<BTreeSet<NodeId>>>,
     /// The place at which the partition of `group` begins.
     pub group_begins: StoredValue<When>,
+    /// Whether the map replaces a protocol's diagram only until `group` is chosen.
+    is_map_borrowed: StoredValue<bool>,
 }
 
 impl Menus {
@@ -86,6 +88,7 @@ impl Menus {
             asked: RwSignal::new(None),
             group: RwSignal::new(None),
             group_begins: StoredValue::new(When::Now),
+            is_map_borrowed: StoredValue::new(false),
         }
     }
 
@@ -177,6 +180,8 @@ impl Menus {
     pub(crate) fn choose_group(self, nodes: impl IntoIterator<Item = NodeId>, begins: When) {
         self.group_begins.set_value(begins);
         // Nodes are chosen in the world view.
+        let is_borrowed = |model: &Model| model.features().has_dots && !model.page().is_open(Panel::World);
+        self.is_map_borrowed.set_value(untrack(|| self.page.read(is_borrowed)));
         self.page.arrange(PageMsg::Open(Panel::World));
         self.group.set(Some(nodes.into_iter().collect()));
     }
@@ -195,6 +200,10 @@ impl Menus {
     /// Ends the selection of a partition group.
     pub(crate) fn leave_group(self) {
         self.group.set(None);
+        if self.is_map_borrowed.get_value() {
+            self.is_map_borrowed.set_value(false);
+            self.page.arrange(PageMsg::Close(Panel::World));
+        }
     }
 
     /// Builds the menu and its dialogs, initially closed. They must be inserted once, after the page's

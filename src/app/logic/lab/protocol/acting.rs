@@ -7,7 +7,7 @@ use lightcone_words::say;
 
 use super::controls::{is_question_due, pause, play_consequences};
 use super::{
-    hold, is_at_end, is_at_verdict, properties, report, schedule, timeline, update_ghost, with_source,
+    empty, hold, is_at_end, is_at_verdict, properties, report, schedule, timeline, update_ghost, with_source,
 };
 use crate::logic::lab::effect;
 use crate::logic::lab::rules::predict;
@@ -78,7 +78,7 @@ fn record_at(model: &Model, shown: TrueTime, acts: &[Act], is_by_hand: bool) -> 
 }
 
 /// Replaces the run's actions as one undo step, and plays on from the new action or from `removed_after`, the turn
-/// that a removed one followed. A held run stays held.
+/// that a removed one followed. A held run stays held, and an empty run stays paused.
 pub(super) fn replace_actions(model: &mut Model, schedule: &Schedule, removed_after: Option<u64>) {
     let (was_held, mut schedule) = (hold::is_held(model), schedule.clone());
     let command = schedule.interventions.iter().position(|it| {
@@ -97,7 +97,7 @@ pub(super) fn replace_actions(model: &mut Model, schedule: &Schedule, removed_af
         hold::go_to_hold(model);
     }
     effect::record_status(model);
-    if !was_held && command.is_none() {
+    if !was_held && command.is_none() && !empty::is_users(model) {
         play_consequences(model);
     }
 }
