@@ -58,7 +58,7 @@ impl Extent {
 /// Draws a replicated log row by row in the box whose top-left corner is `corner`.
 ///
 /// If the commands do not fit, only the terms are shown. If those do not fit either, the earliest entries are
-/// replaced by a count.
+/// replaced by a count, except in a short log that has no later ones.
 pub(crate) fn draw(
     log: &[LogEntry],
     all: Extent,
@@ -85,14 +85,13 @@ pub(crate) fn draw(
     };
     let (mut shapes, slots) = (Vec::new(), lines * columns);
     // The count takes two slots.
-    let (first, skipped) = if all.entries > slots { (2, all.entries + 2 - slots) } else { (0, 0) };
+    let (own, hidden) = (Extent::default().with(log).entries, (all.entries + 2).saturating_sub(slots));
+    // A short log would vanish among the hidden entries, although its end is where the logs differ.
+    let is_whole = all.entries <= slots || own <= hidden.min(slots);
+    let (first, skipped) = if is_whole { (0, 0) } else { (2, hidden) };
     let left = Point::new(corner.x, middle(0).y);
     if log.is_empty() || skipped > 0 {
-        let text = if log.is_empty() {
-            "–".to_owned()
-        } else {
-            format!("{}+", skipped.min(Extent::default().with(log).entries))
-        };
+        let text = if log.is_empty() { "–".to_owned() } else { format!("{}+", skipped.min(own)) };
         shapes.push(text_shape(&text, Font::Small, Tone::Dim, left, Anchor::Start));
     }
     let (mut entries, mut replaced) =
@@ -140,4 +139,23 @@ fn struck(term: u32, at: Point) -> [(Shape, Style); 3] {
         text_shape(&text, Font::Cells, Tone::Dim, at, Anchor::Middle),
         (stroke, Style::line(Tone::Dim, 1.2)),
     ]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn texts(log: &[LogEntry], longest: &[LogEntry]) -> Vec<String> {
+        let shapes = draw(log, Extent::default().with(longest), Point::new(0.0, 0.0), (80.0, MIN_LINE));
+        let text = |(shape, _)| if let Shape::Text { text, .. } = shape { Some(text) } else { None };
+        shapes.into_iter().filter_map(text).collect()
+    }
+
+    #[test]
+    fn short_log_keeps_its_entries_beside_one_that_overflows() {
+        let entry = |term| LogEntry { term, command: String::new(), state: EntryState::Stored };
+        let long = vec![entry(1); 20];
+        assert_eq!(texts(&[entry(1), entry(2)], &long), ["1", "2"]);
+        assert!(texts(&long, &long)[0].ends_with('+'));
+    }
 }
