@@ -49,7 +49,7 @@ pub struct Members {
     pub waits_for_command: bool,
 }
 
-/// What an acceptor's disk holds before the run starts.
+/// The contents of an acceptor's disk before the run starts.
 #[derive(Clone, Copy, Debug)]
 pub struct GivenDisk {
     /// The acceptor.

@@ -21,7 +21,7 @@ pub struct Offer {
     pub act: Act,
 }
 
-/// What a protocol lets the user do beyond injecting faults.
+/// The actions that a protocol offers besides faults.
 #[derive(Debug, Default)]
 pub(super) struct Composing {
     commands: Vec<CommandOffer>,

@@ -26,7 +26,7 @@ use crate::scenes::RunSpec;
 /// The share of the budget that is spent on finding a smaller run, once one with three faults or more is known.
 const SMALLER_SHARE: u64 = 5;
 
-/// What to search for.
+/// The parameters of a search.
 #[derive(Clone, Debug)]
 pub struct Question {
     /// The protocol.
@@ -76,7 +76,7 @@ pub struct Failure {
     pub fails_when_restored: bool,
 }
 
-/// What a search has tried so far.
+/// The counts of a search's runs so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tried {
     /// The runs with at most one added action.

@@ -31,7 +31,7 @@ pub struct Spotlight {
     /// Replacement labels for events, such as a description of what a handler changed. An empty one removes the
     /// label.
     pub tags: BTreeMap<EventId, String>,
-    /// What screen readers say instead of the labels of local events that only name a command.
+    /// The screen readers' text for local events that only name a command.
     pub commands: BTreeMap<EventId, String>,
     /// Whether elements that are not highlighted are dimmed. It is `false` where every message matters, such
     /// as when timestamps or a cut are shown.

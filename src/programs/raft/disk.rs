@@ -1,4 +1,4 @@
-//! What a Raft server writes to its disk, and reads from it when it starts.
+//! Saves and loads a Raft server's persistent state.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::Context;

@@ -30,7 +30,7 @@ pub struct Column {
     pub id: &'static str,
     /// The translated heading.
     pub title: &'static str,
-    /// What an empty cell stands for.
+    /// The meaning of an empty cell.
     pub placeholder: &'static str,
     /// The values to choose from, each with its label. Empty if the value is typed.
     pub options: Vec<(&'static str, &'static str)>,

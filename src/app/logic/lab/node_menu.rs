@@ -19,7 +19,7 @@ const MAX_MESSAGES: usize = 2;
 pub struct Entry {
     /// The translated label.
     pub label: String,
-    /// What choosing the entry does.
+    /// The entry's effect.
     pub choice: Choice,
 }
 

@@ -21,7 +21,7 @@ use crate::{Model, Selection};
 /// A failed property, and the sentence that blames the struck safeguards for it.
 pub type Blame<'p> = (&'p Property, &'static str);
 
-/// What the Lab says above the diagram about the struck safeguards.
+/// The notice above the diagram about the struck safeguards.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Notice {
     /// The struck safeguards, except those that the protocol starts without.

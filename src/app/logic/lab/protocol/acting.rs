@@ -46,7 +46,9 @@ pub(crate) fn apply(model: &mut Model, acts: &[Act]) {
         model.status = say!("did.reconnect-all", at = model.shown_now().since_epoch());
     }
     // The action moves the deadline, so the verdict alone would forget the outage.
-    if let Some(property) = overdue.filter(|_| model.session.spec().drawing().is_none()) {
+    if let Some(property) = overdue
+        && model.session.spec().drawing().is_none()
+    {
         model.status += &format!(" {}", say!("protocol.was-overdue", name = property.name));
     }
     if had_finished && matches!(first, Act::Crash(_) | Act::Partition { .. }) && is_inert(model) {

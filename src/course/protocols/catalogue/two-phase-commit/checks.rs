@@ -39,7 +39,7 @@ fn last_wipe(run: &Evidence<'_>, event: EventId) -> Option<EventId> {
         .rfind(|it| *it < event && trace.node(*it) == trace.node(event))
 }
 
-/// What has become of a participant's yes vote.
+/// The fate of a participant's yes vote.
 #[derive(Clone, Copy, PartialEq)]
 enum YesVote {
     NotCast,

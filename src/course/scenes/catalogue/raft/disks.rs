@@ -17,7 +17,7 @@ pub(super) fn initial_states(dials: Dials<'_>) -> Vec<Initial> {
         return states;
     }
     for (initial, nth) in states.iter_mut().zip(1..) {
-        // What a preset implies about commits and votes need not be true of the edited disks.
+        // A preset's commits and votes need not apply to the edited disks.
         (initial.commit_index, initial.shown_vote) = (0, None);
         let given = |field| dials.given(&format!("S{nth}"), field);
         if let Some(term) = given("term") {
