@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use lightcone_course::protocols;
 use lightcone_course::scenes::{self, CATALOGUE, RunSpec, Scene};
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{
@@ -31,6 +32,26 @@ pub fn variants(scene: &'static Scene) -> Vec<RunSpec> {
         RunSpec::new(scene.id, None, Settings { dials, ..Settings::default() }, Tape::default()).ok()
     });
     std::iter::once(RunSpec::of(scene)).chain(turned).collect()
+}
+
+/// Returns the runs of the Lab's protocols on `scene`, with each choice of each setting. They may have further nodes.
+fn protocol_variants(scene: &Scene) -> Vec<RunSpec> {
+    let mut runs = Vec::new();
+    for protocol in protocols::headings().iter().map(|it| protocols::load(it.id).unwrap()) {
+        if protocol.run.spec.scene.id != scene.id {
+            continue;
+        }
+        for setting in &protocol.settings {
+            for (value, _) in &setting.choices {
+                let (mut run, mut settings) =
+                    (protocol.run.spec.clone(), protocol.run.spec.settings().clone());
+                settings.dials.insert(setting.name.to_owned(), *value);
+                run.set(settings).unwrap();
+                runs.push(run);
+            }
+        }
+    }
+    runs
 }
 
 fn cards(engine: &Engine) -> Vec<NodeCard> {
@@ -170,7 +191,7 @@ fn every_node_in_a_scene_has_a_short_unique_display_name() {
         assert!(!entry.cast.is_empty(), "{scene} has no cast");
         let mut unseen: BTreeSet<&str> = entry.cast.iter().map(|member| member.id).collect();
         assert_eq!(unseen.len(), entry.cast.len(), "{scene} casts a node twice");
-        for spec in variants(entry.scene) {
+        for spec in variants(entry.scene).into_iter().chain(protocol_variants(entry.scene)) {
             let engine = spec.start();
             unseen.retain(|id| !engine.trace().names().iter().any(|name| name == id));
             let names: Vec<String> = cards(&engine).into_iter().map(|card| card.name).collect();
