@@ -35,7 +35,7 @@ fn random_run(protocol: &Protocol, seed: u64) -> (RunSpec, bool) {
         match below(10) {
             0..5 if !offers.is_empty() => engine.act(&offers[below(offers.len())].act).unwrap(),
             5..8 if !packets.is_empty() => {
-                engine.act(&Act::Drop(packets[below(packets.len())].name)).unwrap()
+                engine.act(&Act::Drop(packets[below(packets.len())].name)).unwrap();
             }
             8 => {
                 let reading = engine.now().0 as i64 + (below(5) as i64 - 2) * 1_000_000_000;

@@ -72,16 +72,16 @@ impl NamedCourse {
 /// Describes a course by its title and the numbers of lessons and Lab tasks among its `ids`.
 pub fn course_name(title: &str, ids: &[&str]) -> String {
     let tasks = ids.iter().filter(|id| crate::logic::address::task_link::is_task(id)).count();
-    let counts = [say!("grade.lesson-count", n = ids.len() - tasks), say!("grade.task-count", n = tasks)];
-    let contents = match tasks {
-        0 => counts[0].clone(),
-        _ if tasks == ids.len() => counts[1].clone(),
-        _ => counts.join(", "),
-    };
-    if title.is_empty() {
-        say!("grade.untitled", contents)
-    } else {
-        say!("grade.titled", title = printable(title), contents)
+    let (title, n) = (printable(title), ids.len() - tasks);
+    let mut contents = say!("grade.task-count", n = tasks);
+    if n > 0 {
+        contents = format!("{}, {contents}", say!("grade.lesson-count", n));
+    }
+    match (title.is_empty(), tasks) {
+        (true, 0) => say!("grade.untitled", n),
+        (false, 0) => say!("grade.titled", title, n),
+        (true, _) => say!("grade.untitled-with-tasks", contents),
+        (false, _) => say!("grade.titled-with-tasks", title, contents),
     }
 }
 
