@@ -37,3 +37,11 @@ pageTest("the keyboard strikes a rule in the panel, and the chip of its link res
   await button(other, "Struck out: Ignore an old release Restore").click();
   await other.locator(".struck-rule").waitFor({ state: "detached" });
 });
+
+pageTest("a rule that is struck on a phone stays in view", { ...PHONE, hash: "#home/raft/rule" }, async ({ page }) => {
+  const words = page.locator("[data-safeguard='check-heartbeats']");
+  await words.tap();
+  await eventually.equal(() => words.getAttribute("aria-pressed"), "true");
+  const top = async (/** @type {string} */ selector) => (await page.locator(selector).boundingBox())?.y ?? NaN;
+  await eventually.ok(async () => (await top("[data-safeguard='check-heartbeats']")) >= (await top(".rule-body")));
+});

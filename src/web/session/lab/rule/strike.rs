@@ -88,6 +88,8 @@ fn flip(page: Page, id: &'static str) {
             && let Some(next) = find(&format!("[data-safeguard='{id}']")).or_else(|| find(".rule-body"))
         {
             dom::focus_in_place(&next);
+            // A phone's panel opens scrolled to its last line.
+            dom::reveal_within(".rule-body", &next);
         }
     });
 }
