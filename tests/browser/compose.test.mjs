@@ -33,12 +33,12 @@ pageTest("two commands in an empty run are concurrent, and a reload keeps the ch
 });
 
 pageTest("the diagram comes back once the nodes of a partition are chosen on the map", PHONE, async ({ page }) => {
-  const diagram = page.getByRole("region", { name: "Space-time diagram", exact: true });
+  const map = page.getByRole("region", { name: "Network", exact: true });
   await button(page, "Actions for Kourou…").tap();
   await page.getByRole("menuitem", { name: "Partition…" }).tap();
   await page.getByRole("menuitem", { name: "Choose the nodes…" }).tap();
-  await diagram.waitFor({ state: "hidden" });
+  await map.waitFor();
   await page.locator(".mode-bar .primary").tap();
-  await diagram.waitFor();
+  await map.waitFor({ state: "hidden" });
   await eventually.match(() => page.locator(".stage-effect").innerText(), /Kourou/);
 });

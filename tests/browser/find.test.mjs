@@ -25,6 +25,8 @@ pageTest("a search can be cancelled, and its result is one undo step", PHONE, as
   await settled(page);
   assert.deepEqual(await outOfSight(page, ["[data-search]", ".stage-caption"]), []);
   await button(page, "Compare").waitFor();
+  // The tap on the property has scrolled some controls partly under the sticky stage.
+  await page.evaluate(() => scrollTo(0, 0));
   await expectAccessible();
 
   await button(page, "Undo").click();
