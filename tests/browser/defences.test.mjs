@@ -32,6 +32,18 @@ pageTest("a counter stops the replay that a tag lets through, and outlasts a rel
   await menu.waitFor({ state: "detached" });
 });
 
+pageTest("a reload that began just before the address was updated keeps the change", LAPTOP, async ({ page }) => {
+  const menu = row(page, "The network is secure").getByRole("combobox");
+  await switchOf(page, "The network is secure").click();
+  await eventually.match(() => page.url(), /v2:/);
+  const outdated = page.url();
+  await menu.selectOption({ label: "Tag and counter" });
+  await eventually.ok(() => page.url() !== outdated);
+  await page.evaluate((url) => history.replaceState(history.state, "", url), outdated);
+  await page.reload();
+  await eventually.equal(() => menu.inputValue(), "2");
+});
+
 pageTest("three rows fit a phone, and a remedy links to the page that teaches it", PHONE, async ({ page, expectAccessible }) => {
   for (const name of ["The network is reliable", "Topology doesn't change", "Transport cost is zero"]) {
     await switchOf(page, name).tap();

@@ -35,7 +35,7 @@ pub(super) fn watch(page: Page) {
 fn update_on_change(page: Page) {
     // `written` holds the number of changes and the revision at the last update.
     let (is_throttled, written) = (RwSignal::new(false), StoredValue::new(None));
-    let changes = RwSignal::new(0_u32);
+    let (changes, replaced) = (RwSignal::new(0_u32), StoredValue::new(String::new()));
     follow(move || {
         page.track_slow_tick();
         for signal in [page.is_world, page.is_table, page.is_measures, page.has_heartbeats, page.is_projected]
@@ -55,7 +55,11 @@ fn update_on_change(page: Page) {
         if is_throttled.get() || !is_due || panic::is_dead() {
             return;
         }
+        let before = last_seen();
         if untrack(|| update(page)) {
+            if last_seen() != before {
+                replaced.set_value(before);
+            }
             written.set_value(Some((change, revision)));
             is_throttled.set(true);
             set_timeout(move || is_throttled.set(false), MIN_INTERVAL);
@@ -69,16 +73,18 @@ fn update_on_change(page: Page) {
                 _ => revision != page.read(Model::revision),
             };
             if written.get_value().is_some_and(is_behind) {
-                untrack(|| note_newer(page));
+                untrack(|| note_newer(page, &last_seen()));
+            } else if event == "pagehide" {
+                // A reload keeps the URL with which it began, although an update may have followed since.
+                untrack(|| note_newer(page, &replaced.get_value()));
             }
         });
     }
 }
 
-/// Notes the open protocol's address as the replacement of the one in its history entry.
-fn note_newer(page: Page) {
-    let outdated = last_seen();
-    if let Route::Protocol(route) = parse(&outdated)
+/// Notes the open protocol's address as the replacement of the `outdated` one of its history entry.
+fn note_newer(page: Page, outdated: &str) {
+    if let Route::Protocol(route) = parse(outdated)
         && page.screen().is_session()
         && !page.host.is_waiting()
         && page.read(open_id).is_some_and(|id| id == route.id)
@@ -92,9 +98,12 @@ fn note_newer(page: Page) {
 /// Returns and forgets the noted replacement of the current URL, which belongs to the protocol `id`.
 fn take_newer(id: &str) -> Option<Route> {
     let key = NEWER_ADDRESS.of(id);
-    let newer = parse(storage::setting(&key)?.strip_prefix(&fragment())?.strip_prefix(' ')?);
-    storage::forget_setting(&key);
-    Some(newer)
+    let (note, now) = (storage::setting(&key)?, fragment());
+    let (outdated, newer) = note.split_once(' ')?;
+    if outdated == now || newer == now {
+        storage::forget_setting(&key);
+    }
+    (outdated == now).then(|| parse(newer))
 }
 
 /// Returns the route to open for `route`, which is a newer one if the user has returned to an outdated history entry.
