@@ -93,6 +93,26 @@
   }
 
   /**
+   * Continues an Adler-32 checksum over `bytes`.
+   *
+   * Every module passes through this loop, partly before the browser has optimised it. The sums are reduced once per
+   * block, which is short enough that they stay small integers (31 bits), and so allocate nothing.
+   *
+   * @param {number} checksum
+   * @param {Uint8Array} bytes
+   */
+  function adler32(checksum, bytes) {
+    let sum = checksum & 0xffff;
+    let sumOfSums = checksum >>> 16;
+    for (let at = 0; at < bytes.length; ) {
+      for (const end = Math.min(at + 2048, bytes.length); at < end; at++) sumOfSums += sum += bytes[at];
+      sum %= 65521;
+      sumOfSums %= 65521;
+    }
+    return sumOfSums * 65536 + sum;
+  }
+
+  /**
    * Reads a response to its end, and returns whether it has the file's checksum, if any.
    *
    * No platform call fits: `crypto.subtle` is missing on HTTP sites, and the `integrity` option of `fetch` withholds
@@ -104,14 +124,13 @@
   async function read(name, answer) {
     const reader = answer.body?.getReader();
     const isChecked = name in checksums;
-    let sum = 1;
-    let sumOfSums = 0;
+    let checksum = 1;
     for (let piece, bytes = 0; (piece = (await reader?.read())?.value); ) {
       received.set(name, (bytes += piece.length));
       lastProgress = performance.now();
-      for (let at = 0; isChecked && at < piece.length; at++) sumOfSums += sum = (sum + piece[at]) % 65521;
+      if (isChecked) checksum = adler32(checksum, piece);
     }
-    return !isChecked || (sumOfSums % 65521) * 65536 + sum === checksums[name];
+    return !isChecked || checksum === checksums[name];
   }
 
   /**
