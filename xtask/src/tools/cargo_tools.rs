@@ -1,8 +1,9 @@
 //! Installs the Rust tools that only the tests need: trunk, wasm-pack and wasm-bindgen's test runner.
 //!
 //! Cargo compiles each tool without optimisation, which takes a third of the time and costs little, since
-//! these tools mostly wait for the compiler. The result goes into Cargo's `bin` folder so that it can also be
-//! run manually, or into a private folder under Cargo's home if another version is already installed.
+//! these tools mostly wait for the compiler. Only the libraries that compute much are optimised. The result
+//! goes into Cargo's `bin` folder so that it can also be run manually, or into a private folder under Cargo's
+//! home if another version is already installed.
 
 use std::path::{Path, PathBuf};
 
@@ -20,6 +21,8 @@ struct Tool {
     program: &'static str,
     version: String,
     options: &'static [&'static str],
+    /// The dependencies to optimise.
+    optimised: &'static [&'static str],
     /// The approximate compile time on two cores, for the progress message.
     duration: &'static str,
 }
@@ -34,6 +37,7 @@ pub fn install_trunk() -> TaskResult<PathBuf> {
         program: "trunk",
         version: TRUNK.to_owned(),
         options: &["--locked", "--no-default-features", "--features", "rustls"],
+        optimised: &[],
         duration: "about three minutes",
     };
     tool.ensure()
@@ -50,6 +54,7 @@ pub fn install_wasm_pack() -> TaskResult<PathBuf> {
         program: "wasm-pack",
         version: WASM_PACK.to_owned(),
         options: &["--locked"],
+        optimised: &[],
         duration: "about two minutes",
     };
     tool.ensure()
@@ -74,6 +79,8 @@ fn wasm_bindgen() -> TaskResult<Tool> {
         version: version.to_owned(),
         // Omit `--locked`, because the crate's lock file refers to a yanked version.
         options: &["--no-default-features"],
+        // Unoptimised, these take minutes to rewrite the tests' module, which has over 100 MB.
+        optimised: &["rustc-demangle", "walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
         duration: "a few minutes",
     })
 }
@@ -128,12 +135,15 @@ impl Tool {
             self.duration
         ));
         let watch = say::Stopwatch::start();
+        let optimised =
+            self.optimised.iter().map(|name| format!("--config=profile.release.package.{name}.opt-level=1"));
         shell::run(
             shell::cargo()
                 .args(["install", "--quiet", "--force", "--version", &self.version])
                 .arg("--root")
                 .arg(root)
                 .args(self.options)
+                .args(optimised)
                 .arg(self.krate)
                 .env("CARGO_TARGET_DIR", build_folder())
                 .env("CARGO_INCREMENTAL", "0")
