@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { EXTENDED } from "./extended.mjs";
+import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
 import { BLANK, DIST, pageTest } from "./harness.mjs";
 import { chooseScene, shownScene, tools } from "./lab.mjs";
 import { MOUNT } from "./serve.mjs";
@@ -91,7 +91,8 @@ for (const [hash, shown, limit = LIMITS[hash]] of [
   ["#thruster", ".answer"],
   ["#home/debris", ".is-debris", LIMITS.LAB],
   ["#lab", ".is-debris", LIMITS.LAB],
-  ...PROTOCOLS.map((hash) => [hash, RUN, LIMITS.LAB]),
+  // The protocols share their chunks.
+  ...firstUnlessExtended(PROTOCOLS, 2).map((hash) => [hash, RUN, LIMITS.LAB]),
 ]) {
   pageTest(`the files that the browser requests for ${hash} are within its download size limit`, { ...VISITOR, before: saveData }, async ({ context, another, note }) => {
     const files = new Set();

@@ -1,5 +1,5 @@
 //! Checks the generators and graders of practice problems against an independent oracle, with correct and
-//! incorrect answers for 1,000 seeds per problem kind.
+//! incorrect answers for 1,000 seeds per problem kind in an extended run, and otherwise a fifth of them.
 
 mod oracle;
 mod raft;
@@ -11,7 +11,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use lightcone_analysis::practice::{Answer, Kind, MistakeKind, Problem, Side, Size, Task, log_part};
 use oracle::Oracle;
 
+use crate::seeds::seed_count;
+
 const SEEDS: u64 = 1_000;
+
+/// Scales a count over the seeds of this run to one over all [`SEEDS`].
+fn per_thousand(count: usize) -> u64 {
+    count as u64 * SEEDS / seed_count(SEEDS)
+}
 
 struct Case<'a> {
     name: String,
@@ -47,7 +54,7 @@ impl Case<'_> {
 /// Generates one problem of `kind` per seed, cycling through the sizes, and passes each to the callback.
 fn each(kind: Kind, mut hold: impl FnMut(&Case)) {
     let mut distinct = BTreeSet::new();
-    for seed in 0..SEEDS {
+    for seed in 0..seed_count(SEEDS) {
         let size = Size::ALL[seed as usize % 3];
         let problem = &Problem::generate(kind, size, seed);
         let (run, name) = (&problem.run, format!("#practice/{}/{seed}/{}", kind.id(), size.id()));
@@ -62,7 +69,7 @@ fn each(kind: Kind, mut hold: impl FnMut(&Case)) {
         hold(&case);
         distinct.insert(format!("{problem:?}"));
     }
-    assert!(distinct.len() > 900, "only {} problems differ", distinct.len());
+    assert!(per_thousand(distinct.len()) > 900, "only {} problems differ", distinct.len());
 }
 
 fn typed(stamps: &[Vec<u32>]) -> Answer {
@@ -179,7 +186,7 @@ fn drawn_messages_are_accepted_only_if_they_produce_the_given_vector_timestamps(
         }
         assert!(slips.contains(&MistakeKind::Hearsay), "{name}");
     });
-    assert!(other_right_answers > 100, "{other_right_answers}");
+    assert!(per_thousand(other_right_answers) > 100, "{other_right_answers}");
 }
 
 #[test]
@@ -207,7 +214,7 @@ fn answers_about_consistent_cuts_are_graded_the_same_as_by_the_oracle() {
             }
         }
     });
-    assert!((200..300).contains(&consistent), "{consistent}");
+    assert!((200..300).contains(&per_thousand(consistent)), "{consistent}");
 }
 
 #[test]
@@ -253,7 +260,7 @@ fn orders(kind: Kind, mut hold: impl FnMut(&Case, [bool; 3])) -> BTreeMap<[bool;
 #[test]
 fn answers_about_delivery_order_are_graded_the_same_as_by_the_oracle() {
     let seen = orders(Kind::Delivery, |_, _| ());
-    assert!(seen.len() == 6 && seen.values().all(|count| *count > 80), "{seen:?}");
+    assert!(seen.len() == 6 && seen.values().all(|count| per_thousand(*count) > 80), "{seen:?}");
 }
 
 /// Returns the send events of the messages that `lane` receives, in order of receipt.
@@ -277,7 +284,7 @@ fn answers_about_broadcast_order_are_graded_the_same_as_by_the_oracle() {
         }
     });
     assert!(!seen.contains_key(&[true, false, true]), "FIFO and total order give causal order");
-    assert!(seen.len() == 5 && seen.values().all(|count| *count > 150), "{seen:?}");
+    assert!(seen.len() == 5 && seen.values().all(|count| per_thousand(*count) > 150), "{seen:?}");
 }
 
 /// Checks the grading of causal delivery problems against an oracle that uses no vector clocks. In the
@@ -367,7 +374,7 @@ fn answers_about_consistency_models_are_graded_the_same_as_by_the_oracle() {
             "{name}"
         );
     });
-    assert!(seen.iter().all(|count| *count > 200), "{seen:?}");
+    assert!(seen.iter().all(|count| per_thousand(*count) > 200), "{seen:?}");
 }
 
 #[test]
@@ -401,7 +408,7 @@ fn answers_about_raft_logs_are_graded_the_same_as_by_the_oracle() {
         }
         figures_8 += usize::from(slips.contains(&MistakeKind::CountedCopies));
     });
-    assert!((700..800).contains(&figures_8), "{figures_8}");
+    assert!((700..800).contains(&per_thousand(figures_8)), "{figures_8}");
 }
 
 /// Tests the grader of problems that ask the learner to construct a run with a given property. The answers
@@ -422,7 +429,7 @@ fn diagrams_drawn_by_the_learner_are_graded_the_same_as_by_the_oracle() {
         )
         .run
     };
-    let mut runs = Vec::from_iter(keys.chain((0..SEEDS).map(figure)));
+    let mut runs = Vec::from_iter(keys.chain((0..seed_count(SEEDS)).map(figure)));
     for mut run in runs.clone() {
         run.messages.pop();
         runs.push(run);
