@@ -67,8 +67,6 @@ pageTest("a screen requests all its modules before the main module arrives, and 
     const asked = [];
     const note = (request) => asked.push(new URL(request.url()).pathname.split("/").at(-1));
     page.on("request", note);
-    // Disable prefetching, which the loader starts from an idle callback.
-    await page.addInitScript(() => (globalThis.requestIdleCallback = () => {}));
     const release = await hold(context, MAIN);
     await page.goto(new URL(`/course/week-3/lightcone/${hash}`, url).href, { waitUntil: "commit" });
     await eventually.deepEqual(() => wanted.filter((name) => !asked.includes(name)), [], hash);
@@ -81,9 +79,6 @@ pageTest("a screen requests all its modules before the main module arrives, and 
   }
 });
 
-/** Runs in the page. Turns on data-saver mode, which disables prefetching. */
-const saveData = () => Object.defineProperty(navigator, "connection", { value: { saveData: true } });
-
 for (const [hash, shown, limit = LIMITS[hash]] of [
   ["#play", "main .play-world"],
   ["#draw", ".sketch .event"],
@@ -94,7 +89,7 @@ for (const [hash, shown, limit = LIMITS[hash]] of [
   // The protocols share their chunks.
   ...firstUnlessExtended(PROTOCOLS, 2).map((hash) => [hash, RUN, LIMITS.LAB]),
 ]) {
-  pageTest(`the files that the browser requests for ${hash} are within its download size limit`, { ...VISITOR, before: saveData }, async ({ context, another, note }) => {
+  pageTest(`the files that the browser requests for ${hash} are within its download size limit`, VISITOR, async ({ context, another, note }) => {
     const files = new Set();
     const record = (request) => files.add(new URL(request.url()).pathname.slice(MOUNT.length) || "index.html");
     context.on("request", record);
@@ -109,7 +104,7 @@ for (const [hash, shown, limit = LIMITS[hash]] of [
   });
 }
 
-pageTest("an exercise opens when its failed chunk has been retried", { ...VISITOR, expectProblems: true, before: saveData }, async ({ context, another }) => {
+pageTest("an exercise opens when its failed chunk has been retried", { ...VISITOR, expectProblems: true }, async ({ context, another }) => {
   await context.route(/\/chunk-extras-\w+\.wasm/, (route) => route.fulfill({ status: 503, body: "no" }));
   const page = await another({ hash: "#course" });
   await page.locator('.course-extras a[href="#write=causal"]').click();
@@ -119,7 +114,7 @@ pageTest("an exercise opens when its failed chunk has been retried", { ...VISITO
   await page.locator("#write .write").waitFor();
 });
 
-pageTest("remaining modules are prefetched when idle, so other screens open without further module downloads", { guided: true }, async ({ context, page }) => {
+pageTest("remaining modules are prefetched when idle, so other screens open without further module downloads", { guided: true, prefetches: true }, async ({ context, page }) => {
   const loaded = () => page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name.split("/").at(-1)));
   const rest = FILES.filter((name) => /^(chunk|judge)-/.test(name));
   await eventually.deepEqual(() => loaded().then((names) => rest.filter((name) => !names.includes(name))), []);
@@ -145,8 +140,7 @@ pageTest("a slow chunk shows a labelled progress bar, and does not override a la
   await page.locator(".course main").waitFor();
 });
 
-// A prefetch would get the chunk between two routes, or share its failure with the next attempt.
-pageTest("a failed chunk can be retried without losing work", { ...VISITOR, expectProblems: true, before: saveData }, async ({ context, another }) => {
+pageTest("a failed chunk can be retried without losing work", { ...VISITOR, expectProblems: true }, async ({ context, another }) => {
   await context.route(ONLY_LESSONS, (route) => route.fulfill({ status: 503, body: "no" }));
   const [page, figure] = await withDrawing(another);
   await section(page, "Course").click();
@@ -222,7 +216,7 @@ async function withRetry(context, page, pattern, what, act) {
   await acted;
 }
 
-const THRIFTY = { ...VISITOR, expectProblems: true, before: saveData };
+const THRIFTY = { ...VISITOR, expectProblems: true };
 const goTo = (page, hash) => page.evaluate((hash) => (location.hash = hash), hash);
 
 async function toLessonView(page) {
@@ -253,7 +247,7 @@ for (const [way, pattern, what, act, shown] of [
   });
 }
 
-pageTest("a step's headline gives the node's reason as soon as the rules have arrived", { ...VISITOR, before: saveData }, async ({ context, another }) => {
+pageTest("a step's headline gives the node's reason as soon as the rules have arrived", VISITOR, async ({ context, another }) => {
   const release = await hold(context, ONLY_PANELS);
   const page = await another({ hash: "#home/two-phase-commit", waitFor: RUN });
   const headline = () => page.locator(".stage-caption").innerText();
@@ -265,7 +259,7 @@ pageTest("a step's headline gives the node's reason as soon as the rules have ar
   await eventually.ok(async () => (await headline()) !== plain);
 });
 
-pageTest("running a drawing downloads the Lab, but not the lessons", { ...VISITOR, before: saveData }, async ({ another }) => {
+pageTest("running a drawing downloads the Lab, but not the lessons", VISITOR, async ({ another }) => {
   const page = await another({ hash: "#draw" });
   await button(page, "Run").click();
   await page.locator(".is-drawing").waitFor();
@@ -281,7 +275,7 @@ pageTest("from a lesson, the Lab waits for its code", THRIFTY, async ({ context,
   await page.locator(RUN).first().waitFor();
 });
 
-pageTest("a stored session whose scene is not among the Lab's is restored, not set aside", { ...VISITOR, before: saveData }, async ({ another }) => {
+pageTest("a stored session whose scene is not among the Lab's is restored, not set aside", VISITOR, async ({ another }) => {
   const page = await another({ hash: "#home/raft", waitFor: RUN });
   await chooseScene(page, "herd");
   await page.evaluate(() => history.replaceState(history.state, "", "#lab"));
@@ -290,7 +284,7 @@ pageTest("a stored session whose scene is not among the Lab's is restored, not s
   assert.deepEqual([await shownScene(page), await button(page, "Download backup").count()], ["herd", 0]);
 });
 
-pageTest("a script in the Lab adds only the missing chunks, and its link to another scene opens from a protocol's address", { ...VISITOR, before: saveData }, async ({ another }) => {
+pageTest("a script in the Lab adds only the missing chunks, and its link to another scene opens from a protocol's address", VISITOR, async ({ another }) => {
   const first = await another({ hash: "#home/raft", waitFor: RUN });
   const [link, instances] = await first.evaluate(async () => {
     const { instantiate } = WebAssembly;

@@ -9,10 +9,7 @@ import { BLANK, DIST, pageTest } from "./harness.mjs";
 import { openSource } from "./sketch.mjs";
 import { button, eventually, started } from "./words.mjs";
 
-/** Runs in the page. Turns on data-saver mode, so that no prefetch precedes a test's route. */
-const saveData = () => Object.defineProperty(navigator, "connection", { value: { saveData: true } });
-
-const VISITOR = { ...BLANK, guided: true, calm: true, expectProblems: true, before: saveData };
+const VISITOR = { ...BLANK, guided: true, calm: true, expectProblems: true };
 const RUN = ".is-protocol .lab-verdicts li";
 const JUDGE = /\/judge-\w+\.wasm/;
 

@@ -329,7 +329,7 @@ for (const [width, height] of firstUnlessAll(Object.entries(WIDTHS))) {
   });
 }
 
-pageTest("once the page has rested, it has every lesson's text and opens lessons without fetching one", OPENING, async ({ page, context }) => {
+pageTest("once the page has rested, it has every lesson's text and opens lessons without fetching one", { ...OPENING, prefetches: true }, async ({ page, context }) => {
   const fetched = () => page.evaluate(() => performance.getEntriesByType("resource").map((it) => new URL(it.name).pathname));
   const files = readdirSync(new URL("../../www/lessons", import.meta.url));
   const missing = (paths) => files.filter((name) => !paths.some((path) => path.endsWith(`/lessons/${name}`)));

@@ -6,7 +6,7 @@ import { pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
 import { eventually, scene } from "./words.mjs";
 
-pageTest("a guide loads on demand from Teach, and its links scroll to their sections", { guided: true }, async ({ page, expectAccessible }) => {
+pageTest("a guide loads on demand from Teach, and its links scroll to their sections", { guided: true, prefetches: true }, async ({ page, expectAccessible }) => {
   const fetched = () => page.evaluate(() => performance.getEntriesByType("resource").flatMap((it) => /guides\/(\w+)/.exec(it.name)?.[1] ?? []));
   await page.evaluate(() => (location.hash = "#teach"));
   const link = page.locator(".teach-guides").getByRole("link", { name: "Writing lessons" });

@@ -42,6 +42,8 @@ const WCAG_22_AA = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
 /** Options for a test that sets up routes first, and then opens the built page with `another`. */
 export const BLANK = { html: "<!doctype html><link rel=icon href=data:,>", waitFor: null };
 
+const isFresh = (options) => options.fresh || options.file || options.origin;
+
 /**
  * Registers a test of the built page.
  *
@@ -51,8 +53,7 @@ export const BLANK = { html: "<!doctype html><link rel=icon href=data:,>", waitF
  */
 export function pageTest(name, ...rest) {
   const [options, body] = rest.length === 2 ? rest : [{}, rest[0]];
-  const isFresh = options.fresh || options.file || options.origin;
-  register(name, options, body, () => (isFresh ? openPage : reusePage)(options), (open, hasPassed) => open.close(hasPassed));
+  register(name, options, body, () => (isFresh(options) ? openPage : reusePage)(options), (open, hasPassed) => open.close(hasPassed));
 }
 
 /**
@@ -100,6 +101,7 @@ function register(name, options, body, acquire, release) {
  *   page is there (default `main`, null not to wait); `viewport`: `{ width, height }` (default 1440 × 900);
  *   `colorScheme`: "light" (default) or "dark"; `reducedMotion`: "reduce" (default) or "no-preference";
  *   `forcedColors`: "active"; `touch`: true; `beats`: true to see the beats of a step, which are otherwise skipped;
+ *   `prefetches`: true to let the page prefetch, as it does with `fresh`, `file` or `origin`;
  *   `calm`: true to find the Lab's *Tools* closed, as a visitor does;
  *   `guided`: true for the form that a first visitor finds, instead of the Lab; `permissions`: such as `["clipboard-read"]`; `html`: a page to test instead of the built one; `before`: a function
  *   that runs in each page before anything of it does; `file`: the path of an HTML file to open instead, for which every
@@ -162,7 +164,8 @@ async function newProfile(options) {
 async function prepare(context, options) {
   await serveReleased(context, options.released ?? []);
   const scripts = [];
-  for (const script of [!options.beats && skipBeats, !options.guided && openLab, !options.calm && openTools, options.before]) {
+  const prefetches = options.prefetches || isFresh(options);
+  for (const script of [!options.beats && skipBeats, !options.guided && openLab, !options.calm && openTools, !prefetches && saveData, options.before]) {
     if (script) scripts.push(await context.addInitScript(script));
   }
   if (options.permissions) await context.grantPermissions(options.permissions);
@@ -219,6 +222,14 @@ function countFrames() {
     pending.delete(id);
     cancel(id);
   };
+}
+
+/**
+ * Runs in a page: turns on data-saver mode, so that it loads only what the test uses. On a slow machine, a prefetch would
+ * start in most tests, and could precede their routes.
+ */
+function saveData() {
+  Object.defineProperty(navigator, "connection", { value: { saveData: true } });
 }
 
 /** Runs in a page: it opens as the Lab, unless the test has chosen since. */

@@ -194,10 +194,7 @@ for (const [nth, [width, height]] of firstUnlessExtended([[360, 225], [320, 480]
   }
 }
 
-/** Runs in the page. Turns on data-saver mode, because on a slow machine a prefetch would precede the test's route. */
-const saveData = () => Object.defineProperty(navigator, "connection", { value: { saveData: true } });
-
-pageTest("a judge that does not come is told as such, and can be asked for again", { ...BLANK, guided: true, expectProblems: true, before: saveData }, async ({ context, another }) => {
+pageTest("a judge that does not come is told as such, and can be asked for again", { ...BLANK, guided: true, expectProblems: true }, async ({ context, another }) => {
   await context.route(/judge\.js/, (route) => route.fulfill({ status: 404, body: "no" }));
   const page = await another({ hash: "#clock-sync/6" });
   await button(page, "Open the Rust exercise").click();
@@ -208,8 +205,6 @@ pageTest("a judge that does not come is told as such, and can be asked for again
 });
 
 pageTest("a lesson that was asked for offline comes with the network", { ...BLANK, guided: true, expectProblems: true }, async ({ context, another }) => {
-  // On a slow machine the page would have prefetched the lesson by now. It never gets past the first.
-  await context.route(/lessons\/fallacies\.md/, () => {});
   const page = await another({ hash: "#thruster/1" });
   await page.locator("#step-heading").waitFor();
   await context.setOffline(true);

@@ -46,7 +46,7 @@ function holdDelays() {
 /** Returns the URLs of all loaded resources, separated by spaces. @param {import("playwright-core").Page} page */
 const loaded = (page) => page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name).join(" "));
 
-for (const start of firstUnlessExtended(["#course", "#home"])) pageTest(`once ${start} has finished loading, every screen opens with the server gone`, { ...VISITOR, before: holdDelays }, async ({ page, context, allow, problems, t }) => {
+for (const start of firstUnlessExtended(["#course", "#home"])) pageTest(`once ${start} has finished loading, every screen opens with the server gone`, { ...VISITOR, prefetches: true, before: holdDelays }, async ({ page, context, allow, problems, t }) => {
   const server = await serve(DIST);
   t.after(server.close);
   allow(server.origin);
@@ -80,7 +80,7 @@ for (const start of firstUnlessExtended(["#course", "#home"])) pageTest(`once ${
   await page.waitForFunction(() => localStorage["lightcone-evidence-constellation/rising-stamps"]);
 });
 
-pageTest("nothing is prefetched in data-saver mode", { guided: true, before: `(${holdDelays})(); Object.defineProperty(navigator, "connection", { value: { saveData: true } });` }, async ({ page }) => {
+pageTest("nothing is prefetched in data-saver mode", { guided: true, prefetches: true, before: `(${holdDelays})(); Object.defineProperty(navigator, "connection", { value: { saveData: true } });` }, async ({ page }) => {
   await page.evaluate(() => globalThis.elapse());
   await page.evaluate(() => (location.hash = "#draw"));
   await page.locator(".sketch").waitFor();
@@ -88,7 +88,7 @@ pageTest("nothing is prefetched in data-saver mode", { guided: true, before: `($
   assert.doesNotMatch(await loaded(page), /lessons\/fallacies|judge|chunk-step-\w+\.wasm/);
 });
 
-pageTest("the Lab loads its lesson and the interpreter only when the Lesson tab is opened", { guided: true, calm: true, before: holdDelays }, async ({ page }) => {
+pageTest("the Lab loads its lesson and the interpreter only when the Lesson tab is opened", { guided: true, calm: true, prefetches: true, before: holdDelays }, async ({ page }) => {
   await section(page, "Lab").click();
   await page.waitForURL(/#home\/debris/);
   await page.locator(".is-debris").waitFor();

@@ -266,7 +266,7 @@ pageTest("the download compiles", SANDBOX, async ({ page, t }) => {
   execFileSync("rustc", ["--edition=2024", "--emit=metadata", "protocol.rs"], { cwd: folder, stdio: "pipe" });
 });
 
-pageTest("an ordinary lesson loads neither interpreter nor editor, and a failed load is tried again", { guided: true, hash: "#thruster", expectProblems: true }, async ({ page, context }) => {
+pageTest("an ordinary lesson loads neither interpreter nor editor, and a failed load is tried again", { guided: true, hash: "#thruster", prefetches: true, expectProblems: true }, async ({ page, context }) => {
   await page.locator(".answer").first().click();
   await page.locator(".next").waitFor();
   const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map((it) => it.name));
