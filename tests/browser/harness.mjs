@@ -229,7 +229,8 @@ function countFrames() {
  * start in most tests, and could precede their routes.
  */
 function saveData() {
-  Object.defineProperty(navigator, "connection", { value: { saveData: true } });
+  // In a tab that a link opens, this runs twice on the same navigator.
+  Object.defineProperty(navigator, "connection", { value: { saveData: true }, configurable: true });
 }
 
 /** Runs in a page: it opens as the Lab, unless the test has chosen since. */
