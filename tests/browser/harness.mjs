@@ -320,7 +320,7 @@ function theServer() {
 
 /**
  * The tabs of a profile share a process, and V8 optimises only the hottest WebAssembly: a page lives too briefly to repay more.
- * Maglev stays on, because the loader's checksum loop takes seconds without it.
+ * Maglev stays on, because the loader's checksum loop is about three times as slow without it.
  * V8 ignores all flags behind one that it does not know, so they are in the order of their gain.
  */
 export const THRIFTY = ["--process-per-site", "--js-flags=--wasm-tiering-budget=400000000 --no-opt --no-wasm-inlining --single-threaded-gc"];
