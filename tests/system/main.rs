@@ -6,6 +6,7 @@
 
 mod beats;
 mod build_script;
+mod build_settings;
 mod by_hand;
 mod cards;
 mod causality;
@@ -65,8 +66,12 @@ mod sandbox;
 mod scenes;
 mod screens;
 mod searches;
+#[path = "../sweeps/seeds.rs"]
+mod seeds;
 mod session;
 mod sites;
+#[path = "../sweeps/size.rs"]
+mod size;
 mod source;
 mod submissions;
 mod teaching;

@@ -49,13 +49,17 @@ pub const AS_TESTS: &str = "LIGHTCONE_PAGE_AS_TESTS";
 
 /// Environment variables that let Clippy, the WebAssembly tests and the trunk check share one WebAssembly
 /// build. They are not used with `--all`.
-pub const SHARED_BUILD: [(&str, &str); 3] = [
+pub const SHARED_BUILD: [(&str, &str); 4] = [
     // The profile optimises the dependencies, which takes longer than the WebAssembly tests gain by it.
     ("CARGO_PROFILE_TEST_OPT_LEVEL", "0"),
     // Compile through Clippy, so that linting needs no separate build.
     ("RUSTC_WORKSPACE_WRAPPER", "clippy-driver"),
-    // As in `.cargo/optimised.toml`. Any other value would recompile the build script that both builds use.
+    // `.cargo/optimised.toml` has the same two settings, with their reasons.
     ("CLIPPY_ARGS", "--cap-lints=warn"),
+    (
+        "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS",
+        "-Cdebug-assertions=off -Coverflow-checks=on --cfg=debug_assertions -Aexplicit_builtin_cfgs_in_flags",
+    ),
 ];
 
 /// The development page's profile in `Cargo.toml`.
