@@ -10,6 +10,9 @@ use crate::{TaskResult, shell, tools::node};
 /// produce modules that fail in the browser.
 const MIN_WASM_OPT: u32 = 132;
 
+/// The module that Node loads before npm's `wasm-opt`, to speed it up.
+const DENSE_TABLE: &str = "./xtask/src/page/dense-table.mjs";
+
 /// An installed copy of Binaryen's `wasm-opt`.
 pub struct Optimiser(Program);
 
@@ -57,7 +60,7 @@ impl Optimiser {
         // few disables the others.
         shell::run(
             self.0
-                .command()
+                .command_with(&["--import", DENSE_TABLE])
                 .arg(format!("--remove-exports={}*", super::learn::EXPORTS))
                 .args(level)
                 // Do not inline functions with a single caller. Separate functions compress better, and
@@ -98,10 +101,15 @@ impl Minifier {
 
 impl Program {
     fn command(&self) -> Command {
+        self.command_with(&[])
+    }
+
+    /// Creates the tool's command. `node_options` apply only to a script.
+    fn command_with(&self, node_options: &[&str]) -> Command {
         match self {
             Self::Script(path) => {
                 let mut command = shell::command("node");
-                command.arg(path);
+                command.args(node_options).arg(path);
                 command
             }
             Self::Native(path) => shell::command(path),
