@@ -228,7 +228,7 @@ function countFrames() {
  * Runs in a page: turns on data-saver mode, so that it loads only what the test uses. On a slow machine, a prefetch would
  * start in most tests, and could precede their routes.
  */
-function saveData() {
+export function saveData() {
   // In a tab that a link opens, this runs twice on the same navigator.
   Object.defineProperty(navigator, "connection", { value: { saveData: true }, configurable: true });
 }

@@ -10,7 +10,7 @@ import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { code } from "./editor.mjs";
 import { EXTENDED } from "./extended.mjs";
 import { answer, restore } from "./hand-in.mjs";
-import { ALL, DIST, THRIFTY } from "./harness.mjs";
+import { ALL, DIST, THRIFTY, saveData } from "./harness.mjs";
 import { MOUNT, launch, serve } from "./serve.mjs";
 import { eventually, skipBeats, switchOf, until } from "./words.mjs";
 
@@ -57,6 +57,7 @@ const newProfile = () => browser.newContext({ reducedMotion: "reduce" });
 async function attend(profile, id, record = { core: {} }, launchPage = LAUNCH) {
   const page = await profile.newPage();
   await page.addInitScript(skipBeats);
+  await page.addInitScript(saveData);
   const problems = [];
   page.on("request", (request) => {
     if (request.method() !== "GET" || !request.url().startsWith(server.origin)) problems.push(request.url());

@@ -34,34 +34,12 @@ const QUICK: [&str; 11] = [
     "world",
 ];
 
-/// The browser test files of the `panels` check, which covers the Lab's panels and the tools for teachers.
-const PANELS: [&str; 21] = [
-    "compare",
-    "exports",
-    "frames",
-    "hall",
-    "hands",
-    "languages",
-    "lessons",
-    "logs",
-    "looks",
-    "maker",
-    "matrix",
-    "measures",
-    "own-lessons",
-    "page",
-    "pictures",
-    "presets",
-    "scorm",
-    "switches",
-    "teach",
-    "ways",
-    "worlds",
-];
-
 /// The viewport width, in pixels, at which the reduced version of the [`ALL_LESSONS`] test plays the core
 /// lessons (the learning path). `cargo xtask test` uses only this width for lessons.
 const CORE_WIDTH: u32 = 1366;
+
+/// The viewport width, in pixels, at which [`ALL_LESSONS`] plays the learning path on a phone.
+const PHONE_WIDTH: u32 = 390;
 
 /// The browser test file that runs in Firefox.
 const FIREFOX: &str = "firefox";
@@ -133,19 +111,13 @@ pub fn names() -> TaskResult<Vec<String>> {
 pub enum TestGroup {
     /// The test file that plays every lesson, [`ALL_LESSONS`].
     Lessons,
-    /// The test files listed in [`PANELS`].
-    Panels,
-    /// All browser test files other than those for lessons and panels.
+    /// All other browser test files. They share one queue, because a core idles at the end of each queue.
     Screens,
 }
 
 impl TestGroup {
     fn of(name: &str) -> Self {
-        match name {
-            ALL_LESSONS => Self::Lessons,
-            _ if PANELS.contains(&name) => Self::Panels,
-            _ => Self::Screens,
-        }
+        if name == ALL_LESSONS { Self::Lessons } else { Self::Screens }
     }
 }
 
@@ -225,10 +197,12 @@ fn files_of(part: TestGroup, share: TestScope, names: &[String]) -> Vec<File<'_>
     let core = (ALL_LESSONS, Some(format!(" at {CORE_WIDTH} px")));
     let files = |name| match (share, name) {
         (TestScope::Quick, ALL_LESSONS) => vec![core.clone()],
-        // Split this file across two processes, so that it uses two cores.
-        (TestScope::Whole(_), ALL_LESSONS) => {
-            vec![(name, Some(format!(" at (?!{CORE_WIDTH} px)"))), core.clone()]
-        }
+        // Split this file across three processes, so that it keeps two cores busy.
+        (TestScope::Whole(_), ALL_LESSONS) => vec![
+            (name, Some(format!(" at {PHONE_WIDTH} px"))),
+            core.clone(),
+            (name, Some(format!(" at (?!({CORE_WIDTH}|{PHONE_WIDTH}) px)"))),
+        ],
         (TestScope::Quick, _) if !QUICK.contains(&name) => Vec::new(),
         _ => vec![(name, None)],
     };
@@ -259,17 +233,14 @@ mod tests {
     #[test]
     fn full_browser_suite_schedules_every_test_file() {
         let names = names().expect("the test files");
-        let all = |share| {
-            [TestGroup::Screens, TestGroup::Lessons, TestGroup::Panels].map(|it| files_of(it, share, &names))
-        };
-        let [screens, lessons, panels] = all(TestScope::Quick).map(|files| files.len());
-        assert_eq!([screens, lessons, panels], [QUICK.len(), 1, 0], "QUICK names a file that does not exist");
+        let all = |share| [TestGroup::Screens, TestGroup::Lessons].map(|it| files_of(it, share, &names));
+        let counts = all(TestScope::Quick).map(|files| files.len());
+        assert_eq!(counts, [QUICK.len(), 1], "QUICK names a file that does not exist");
         let whole = all(TestScope::Whole(Size::Small));
-        assert_eq!(whole[2].len(), PANELS.len(), "PANELS names a file that does not exist");
         for name in &names {
             let runs = whole.iter().flatten().filter(|(file, _)| file == name);
             let filtered = Vec::from_iter(runs.map(|(_, pattern)| pattern.is_some()));
-            assert_eq!(filtered, if name == ALL_LESSONS { &[true, true][..] } else { &[false] }, "{name}");
+            assert_eq!(filtered, if name == ALL_LESSONS { &[true; 3][..] } else { &[false] }, "{name}");
         }
         assert!(
             DOWNLOADS.iter().all(|(name, _)| !QUICK.contains(name)),

@@ -117,7 +117,6 @@ const PARTS: &[Part] = {
         part("readme-serve", All, Tools, "The README's `cargo xtask serve`", |_| readme::serve()),
         part("screens", Both, Built, "Browser tests of the screens", |it| browser::run_share(TestGroup::Screens, it)),
         part("lessons", Both, Built, "The lessons in the browser", |it| browser::run_share(TestGroup::Lessons, it)),
-        part("panels", Ci, Built, "Browser tests of the Lab and of teaching", |it| browser::run_share(TestGroup::Panels, it)),
         part("webkit", All, Built, "The smoke test in WebKit", |_| webkit::tests(&site())),
         part("archive", All, Built, "The program's archive, with the tests' build", |_| archive()),
         part("program", All, Built, "The program's optimised archive", |_| install::archive(&site(), Build::Release)),
@@ -139,22 +138,8 @@ const EXTENDED: &str = "extended";
 /// Named groups of checks that `--only` accepts.
 const GROUPS: [(&str, &[&str]); 6] = [
     (QUICK, &["format", "javascript", "xtask"]),
-    (
-        LONG,
-        &[
-            "clippy",
-            "peers",
-            "slow-tests",
-            "doc-tests",
-            "sweeps",
-            "wasm",
-            "trunk",
-            "screens",
-            "lessons",
-            "panels",
-        ],
-    ),
-    (EXTENDED, &["slow-tests", "sweeps", "screens", "lessons", "panels"]),
+    (LONG, &["clippy", "peers", "slow-tests", "doc-tests", "sweeps", "wasm", "trunk", "screens", "lessons"]),
+    (EXTENDED, &["slow-tests", "sweeps", "screens", "lessons"]),
     ("native", &["xtask", "cargo-test", "slow-tests", "doc-tests", "sweeps", "challenges"]),
     ("browser", &["screens", "lessons"]),
     ("install", &["program", "npm", "cargo-install", "cargo-package"]),
@@ -285,7 +270,7 @@ mod tests {
         );
         assert_eq!(
             names(Selection::CI.parts()),
-            "format, javascript, xtask, clippy, peers, slow-tests, doc-tests, sweeps, wasm, trunk, screens, lessons, panels"
+            "format, javascript, xtask, clippy, peers, slow-tests, doc-tests, sweeps, wasm, trunk, screens, lessons"
         );
         assert_eq!(chosen(&["--all"]), Ok((TestScope::Whole(Size::All), names(PARTS.iter()))));
     }
