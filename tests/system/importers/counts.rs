@@ -4,6 +4,7 @@
 use std::fmt::Write;
 
 use super::{only, report};
+use crate::seeds::seed_count;
 
 /// A small seeded random number generator, so that failures are reproducible.
 struct Dice(u64);
@@ -243,7 +244,7 @@ fn ten_thousand_events_are_analysed_at_linear_cost() {
 fn corrupting_one_clock_entry_produces_at_most_one_error() {
     // The extra seeds are hard cases, whose list clocks are easily assigned to the wrong hosts or split into
     // two runs.
-    for seed in (0..250).chain([530, 553, 730, 1_424]) {
+    for seed in (0..seed_count(250)).chain([530, 553, 730, 1_424]) {
         let mut dice = Dice(seed);
         let (hosts, events) = (2 + dice.below(4), 8 + dice.below(20));
         let run = Run::random(seed, hosts, events);
@@ -287,7 +288,7 @@ fn one_wrong_clock_entry_in_a_long_log_gives_one_error() {
 #[ignore = "slow"]
 fn log_with_missing_lines_is_imported_without_errors() {
     // The extra seeds are hard cases, whose list clocks are easily assigned to the wrong hosts.
-    for seed in (0..120).chain([519, 537, 849]) {
+    for seed in (0..seed_count(120)).chain([519, 537, 849]) {
         let mut dice = Dice(seed);
         let mut part = Run::random(seed, 3 + dice.below(3), 16 + dice.below(20));
         let cut = dice.below(6) as u32;

@@ -12,6 +12,7 @@ use lightcone_import::{ALL, import};
 use proptest::prelude::*;
 
 use super::soundness::{assert_valid_import, assert_valid_trace, read};
+use crate::seeds::{proptest_config, seed_count};
 
 /// Sample logs in every format, starting with the ShiViz ones.
 static LOGS: LazyLock<Vec<&str>> = LazyLock::new(|| {
@@ -90,7 +91,7 @@ fn changed(text: &str, edits: &[Edit]) -> Vec<u8> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 400, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: seed_count(400) as u32, ..proptest_config() })]
 
     #[test]
     #[ignore = "slow"]
