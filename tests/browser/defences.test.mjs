@@ -44,6 +44,19 @@ pageTest("a reload that began just before the address was updated keeps the chan
   await eventually.equal(() => menu.inputValue(), "2");
 });
 
+pageTest("a slow reload keeps a change that several updates of the address have followed", LAPTOP, async ({ page }) => {
+  const outdated = page.url();
+  const names = ["The network is secure", "The network is reliable"];
+  for (const name of names) {
+    const before = page.url();
+    await switchOf(page, name).click();
+    await eventually.notEqual(() => page.url(), before);
+  }
+  await page.evaluate((url) => history.replaceState(history.state, "", url), outdated);
+  await page.reload();
+  for (const name of names) await eventually.equal(() => switchOf(page, name).isChecked(), false, name);
+});
+
 pageTest("three rows fit a phone, and a remedy links to the page that teaches it", PHONE, async ({ page, expectAccessible }) => {
   for (const name of ["The network is reliable", "Topology doesn't change", "Transport cost is zero"]) {
     await switchOf(page, name).tap();

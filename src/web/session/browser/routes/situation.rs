@@ -22,6 +22,9 @@ use crate::shell::address::{fragment, has_changed, last_seen, parse, write};
 /// The minimum time between two updates of the URL. Safari allows only 100 in 30 seconds.
 const MIN_INTERVAL: Duration = Duration::from_millis(500);
 
+/// How many replaced addresses are remembered. Together they span the few seconds that a slow reload takes.
+const MAX_REPLACED: usize = 8;
+
 /// Installs the effects that follow the open protocol. An embedded page keeps the URL that its host chose.
 pub(super) fn watch(page: Page) {
     if !page.is_embedded {
@@ -35,7 +38,7 @@ pub(super) fn watch(page: Page) {
 fn update_on_change(page: Page) {
     // `written` holds the number of changes and the revision at the last update.
     let (is_throttled, written) = (RwSignal::new(false), StoredValue::new(None));
-    let (changes, replaced) = (RwSignal::new(0_u32), StoredValue::new(String::new()));
+    let (changes, replaced) = (RwSignal::new(0_u32), StoredValue::new(Vec::new()));
     follow(move || {
         page.track_slow_tick();
         for signal in [page.is_world, page.is_table, page.is_measures, page.has_heartbeats, page.is_projected]
@@ -58,7 +61,10 @@ fn update_on_change(page: Page) {
         let before = last_seen();
         if untrack(|| update(page)) {
             if last_seen() != before {
-                replaced.set_value(before);
+                let mut addresses = replaced.get_value();
+                addresses.insert(0, before);
+                addresses.truncate(MAX_REPLACED);
+                replaced.set_value(addresses);
             }
             written.set_value(Some((change, revision)));
             is_throttled.set(true);
@@ -72,26 +78,27 @@ fn update_on_change(page: Page) {
                 Pace::Still => change != changes.get_untracked(),
                 _ => revision != page.read(Model::revision),
             };
+            // A reload keeps the URL with which it began, although updates may have followed since.
+            let mut outdated = if event == "pagehide" { replaced.get_value() } else { Vec::new() };
             if written.get_value().is_some_and(is_behind) {
-                untrack(|| note_newer(page, &last_seen()));
-            } else if event == "pagehide" {
-                // A reload keeps the URL with which it began, although an update may have followed since.
-                untrack(|| note_newer(page, &replaced.get_value()));
+                outdated.push(last_seen());
             }
+            untrack(|| note_newer(page, outdated));
         });
     }
 }
 
-/// Notes the open protocol's address as the replacement of the `outdated` one of its history entry.
-fn note_newer(page: Page, outdated: &str) {
-    if let Route::Protocol(route) = parse(outdated)
+/// Notes the open protocol's address as the replacement of the `outdated` ones of its history entry.
+fn note_newer(page: Page, mut outdated: Vec<String>) {
+    let Some(id) = page.read(open_id) else { return };
+    outdated.retain(|address| matches!(parse(address), Route::Protocol(route) if route.id == id));
+    if !outdated.is_empty()
         && page.screen().is_session()
         && !page.host.is_waiting()
-        && page.read(open_id).is_some_and(|id| id == route.id)
         && let Some((newer, _)) = current_address(page)
     {
-        let newer = Route::Protocol(newer).to_fragment();
-        storage::set_setting(&NEWER_ADDRESS.of(&route.id), &format!("{outdated} {newer}"));
+        outdated.push(Route::Protocol(newer).to_fragment());
+        storage::set_setting(&NEWER_ADDRESS.of(id), &outdated.join(" "));
     }
 }
 
@@ -99,11 +106,12 @@ fn note_newer(page: Page, outdated: &str) {
 fn take_newer(id: &str) -> Option<Route> {
     let key = NEWER_ADDRESS.of(id);
     let (note, now) = (storage::setting(&key)?, fragment());
-    let (outdated, newer) = note.split_once(' ')?;
-    if outdated == now || newer == now {
+    let (outdated, newer) = note.rsplit_once(' ')?;
+    let is_outdated = outdated.split(' ').any(|address| address == now);
+    if is_outdated || newer == now {
         storage::forget_setting(&key);
     }
-    (outdated == now).then(|| parse(newer))
+    is_outdated.then(|| parse(newer))
 }
 
 /// Returns the route to open for `route`, which is a newer one if the user has returned to an outdated history entry.
