@@ -209,6 +209,8 @@ pageTest("using the class before init() throws an error that mentions init(), an
 /** Refuses the chunks that match `pattern`, does `act`, expects the error for `what`, and then retries successfully. */
 async function withRetry(context, page, pattern, what, act) {
   await context.route(pattern, (route) => route.fulfill({ status: 503, body: "no" }));
+  // A key can reach the page before the route does, but a script cannot.
+  await settled(page);
   const acted = act();
   await eventually.match(() => card(page).innerText(), new RegExp(`^Could not load ${what}\\. .* 503 `));
   await context.unroute(pattern);
