@@ -218,6 +218,15 @@ mod tests {
     }
 
     #[test]
+    fn shared_build_has_the_compiler_flags_of_the_native_tests() {
+        let settings = include_str!("../../../.cargo/optimised.toml");
+        let list = settings.split_once("rustflags = [").and_then(|(_, rest)| rest.split(']').next());
+        let native = Vec::from_iter(list.expect("the flags").split('"').skip(1).step_by(2)).join(" ");
+        let shared = SHARED_BUILD.iter().find(|(name, _)| name.ends_with("_RUSTFLAGS"));
+        assert_eq!(shared.map(|(_, flags)| *flags), Some(native.as_str()));
+    }
+
+    #[test]
     fn type_declarations_have_one_default_export() {
         let types = types_of_class(
             "export class Lightcone {}\nexport type InitInput = 1;\nexport default function x();",
