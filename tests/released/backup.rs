@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use lightcone_app::hand_in::HandIn;
 use lightcone_app::hand_in::backup::Store;
 
-use crate::fixture::{releases_with, text};
+use crate::fixture::{files_since, text};
 
 #[derive(Default)]
 struct Browser(BTreeMap<String, String>);
@@ -30,8 +30,10 @@ impl Store for Browser {
 
 #[test]
 fn backup_restores_each_local_storage_item() {
-    for release in releases_with("2acc4a78", "page.hand-in.txt") {
-        let file = text(&format!("{release}/page.hand-in.txt"));
+    // Earlier releases put the backup into every hand-in.
+    let files = [files_since("2acc4a78", "page.hand-in.txt"), files_since("9e2dfefd", "backup.txt")].concat();
+    for name in files {
+        let (file, (release, _)) = (text(&name), name.split_once('/').expect("a release's folder"));
         let stored: BTreeMap<String, String> =
             serde_json::from_str(&text(&format!("{release}/local-storage.txt"))).expect("JSON");
         let (backup, mut browser) = (HandIn::read(&file).expect("a hand-in").backup, Browser::default());

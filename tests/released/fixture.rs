@@ -7,9 +7,9 @@ use std::{fs, process};
 use serde_json::Value;
 
 /// The folders of the releases, oldest first.
-const RELEASES: [&str; 12] = [
+const RELEASES: [&str; 13] = [
     "a3efe764", "a87a7fd8", "9f2a4489", "448f7403", "d223fa9d", "9f7210a0", "2acc4a78", "60d23731",
-    "e12f675f", "684979f7", "6c534545", "a2413604",
+    "e12f675f", "684979f7", "6c534545", "a2413604", "9e2dfefd",
 ];
 
 /// Returns the release `first` and all later releases.
@@ -133,5 +133,5 @@ pub fn run_with<'a>(args: impl IntoIterator<Item = &'a str>) -> Output {
 #[test]
 fn no_fixture_is_missing() {
     let count = |release| lightcone_pack::files::list_folder(path(release)).expect("a folder").count();
-    assert_eq!(RELEASES.map(count), [8, 18, 24, 32, 34, 32, 28, 29, 30, 25, 6, 8]);
+    assert_eq!(RELEASES.map(count), [8, 18, 24, 32, 34, 32, 28, 29, 30, 25, 6, 8, 7]);
 }

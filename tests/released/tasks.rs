@@ -6,7 +6,7 @@ use lightcone_app::{LessonMsg, Model, Msg, lesson_file, task_link};
 use lightcone_course::lesson::Lesson;
 use lightcone_course::scenes;
 
-use crate::fixture::{files_since, lines_since, run, split, text};
+use crate::fixture::{files_since, lines, lines_since, releases_with, run, split, text};
 use crate::protocols::{open, settle};
 
 fn lesson(id: &str) -> Lesson {
@@ -36,13 +36,15 @@ fn task_links_open_with_the_same_goal_and_run() {
 
 #[test]
 fn solutions_of_tasks_link_to_the_runs_that_were_handed_in() {
-    for line in lines_since("a2413604", "tasks.txt") {
-        let [id, _, solved, _] = split(&line);
-        let mut book = Gradebook::default();
-        book.add("ada.txt".to_owned(), Ok(text("a2413604/tasks.hand-in.txt")));
-        book.grade_lesson(&lesson(id));
-        let [(_, solution)] = book.rows()[0].task_runs().try_into().expect("one run");
-        assert_eq!(final_hash(open(&address::of_task_run(solution))), solved, "{id}");
+    for release in releases_with("a2413604", "tasks.txt") {
+        for line in lines(&format!("{release}/tasks.txt")) {
+            let [id, _, solved, _] = split(&line);
+            let mut book = Gradebook::default();
+            book.add("ada.txt".to_owned(), Ok(text(&format!("{release}/tasks.hand-in.txt"))));
+            book.grade_lesson(&lesson(id));
+            let [(_, solution)] = book.rows()[0].task_runs().try_into().expect("one run");
+            assert_eq!(final_hash(open(&address::of_task_run(solution))), solved, "{id}");
+        }
     }
 }
 
