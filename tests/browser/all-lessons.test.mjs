@@ -10,7 +10,7 @@ import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { lessonsOffPath } from "./extended.mjs";
-import { ALL, pageTest, sharedPageTests } from "./harness.mjs";
+import { ALL, pageTest, journey } from "./harness.mjs";
 import { FINGER, MOUSE, isSolved, play, stamp, steps, win } from "./player.mjs";
 import { LAPTOP, PHONE, stepOutOfSight } from "./sight.mjs";
 import { CORE, ENDING, PATH_LESSONS, openLesson } from "./syllabus.mjs";
@@ -115,7 +115,7 @@ for (const [viewport, lessons] of PASSES) {
   const colorScheme = width < 700 ? "dark" : "light";
   const options = { guided: true, viewport, colorScheme, touch: width < 700, before: watchTexts };
   // The full size loads each lesson afresh. The small one goes from lesson to lesson by address.
-  const sharedTest = sharedPageTests({ ...options, hash: "#course" });
+  const sharedTest = journey(`${width} px`, { ...options, hash: "#course" });
   for (const id of lessons) {
     const lessonTest = ALL ? (name, body) => pageTest(name, { ...options, hash: `#${id}` }, body) : sharedTest;
     lessonTest(`${id} is played to its end at ${width} px`, async ({ page, expectAccessible }) => {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { code } from "./editor.mjs";
-import { BLANK, DIST, pageTest, sharedPageTests } from "./harness.mjs";
+import { BLANK, DIST, pageTest, journey } from "./harness.mjs";
 import { button, eventually, fromExercises } from "./words.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -18,7 +18,7 @@ const says = (page, words) => page.locator(".program-verdict").filter({ hasText:
 /** @param {Page} page @param {string} text */
 const holds = (page, text) => eventually.equal(() => code(page).text(), text);
 
-const sandboxTest = sharedPageTests(SANDBOX);
+const sandboxTest = journey("the sandbox's editor", SANDBOX);
 
 pageTest("typing over a selection applies no inline style", SANDBOX, async ({ page }) => {
   const editor = code(page);

@@ -7,7 +7,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { EXTENDED } from "./extended.mjs";
-import { ALL, BLANK, CLI, sharedPageTests } from "./harness.mjs";
+import { ALL, BLANK, CLI, journey } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
 import { button, eventually, settled, started } from "./words.mjs";
 
@@ -52,7 +52,7 @@ const RELEASED = ["models", "chain", "crdts", "constellation"].map((id) => `d223
 const PICTURES = ".play-world, .sketch, .step-figure, .guided-stage > .pic, .board-place, .step-puzzle .game-picture";
 
 const HOST = { ...BLANK, guided: true, touch: true, viewport: PHONE };
-const [withReleased, withPresent] = [{ ...HOST, released: RELEASED }, HOST].map(sharedPageTests);
+const [withReleased, withPresent] = [journey("released lessons", { ...HOST, released: RELEASED }), journey("present lessons", HOST)];
 
 /** @type {Host | undefined} */
 let shared;

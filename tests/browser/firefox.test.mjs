@@ -83,7 +83,7 @@ function firefoxTest(name, hash, body, file) {
       const url = `${file ?? server.origin + MOUNT}${hash}`;
       await page.goto(url);
       await page.waitForSelector("#boot", { hidden: true });
-      if (process.env.LIGHTCONE_PAGES_OPENED) appendFileSync(process.env.LIGHTCONE_PAGES_OPENED, `${url}\n`);
+      if (process.env.LIGHTCONE_PAGE_LOADS) appendFileSync(process.env.LIGHTCONE_PAGE_LOADS, `${url}\n`);
       await body(page);
       await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done, 50))));
       assert.deepEqual(problems, []);

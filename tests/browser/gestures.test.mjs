@@ -7,7 +7,7 @@
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { perform } from "./hand.mjs";
-import { ALL, sharedPageTests } from "./harness.mjs";
+import { ALL, journey } from "./harness.mjs";
 import { FINGER, MOUSE, isSolved, middle, quantity, set, steps } from "./player.mjs";
 import { PHONE } from "./sight.mjs";
 import { LESSONS } from "./syllabus.mjs";
@@ -190,7 +190,7 @@ const GOALS = LESSONS.filter((lesson) => !lesson.startsWith("puzzles-")).flatMap
 for (const [width, height] of [[390, 844], [1440, 900]]) {
   const isFinger = width < 700;
   const before = { content: `(${setClocks})(${GAP})` };
-  const test = sharedPageTests({ guided: true, hash: "#course", viewport: { width, height }, touch: isFinger, reducedMotion: "no-preference", before });
+  const test = journey(`${width} px`, { guided: true, hash: "#course", viewport: { width, height }, touch: isFinger, reducedMotion: "no-preference", before });
 
   for (const { step, address } of GOALS.filter((it) => (ALL ? takesGesture(it) : SAMPLE[width].includes(it.address)))) {
     test(`${address} is solved at a human pace at ${width} px`, async ({ page }) => {

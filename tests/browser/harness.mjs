@@ -15,7 +15,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { serveReleased } from "./released-lessons.mjs";
 import { ReusedProfile } from "./reuse.mjs";
 import { MOUNT, launch, serve } from "./serve.mjs";
-import { skipBeats, started } from "./waiting.mjs";
+import { settled, skipBeats, started } from "./waiting.mjs";
 
 export { firstContentfulPaint } from "./serve.mjs";
 
@@ -30,6 +30,9 @@ const SCREENSHOTS = join(ROOT, "target/screenshots");
 
 /** Whether the full size runs, as with `cargo xtask test --all`. `if (ALL) pageTest(…)` leaves a test out of the small size. */
 export const ALL = process.env.LIGHTCONE_ALL === "1";
+
+/** Whether the page is the release build. CI's own build has the same chunks, but skips the costly optimisations. */
+export const IS_RELEASE = !DIST.endsWith("dist-ci");
 
 /** A list of cases in the full size, and its first `count` in the small one. */
 export const firstUnlessAll = (cases, count = 1) => (ALL ? cases : cases.slice(0, count));
@@ -53,29 +56,86 @@ const isFresh = (options) => options.fresh || options.file || options.origin;
  */
 export function pageTest(name, ...rest) {
   const [options, body] = rest.length === 2 ? rest : [{}, rest[0]];
-  register(name, options, body, () => (isFresh(options) ? openPage : reusePage)(options), (open, hasPassed) => open.close(hasPassed));
+  register(name, options, body, () => load(options), (open, hasPassed) => open.close(hasPassed));
 }
 
+/** Closes the page of the journey in progress, if any. */
+let endJourney = async () => {};
+
 /**
- * Returns a function like `pageTest` whose tests use one page in turn, which saves loading the module for each. A test gets
- * the page as the one before left it, or a fresh one after a failure.
+ * Starts a journey: named steps that use one page in turn, which saves loading it for each. Returns the function that
+ * registers a step, as `then(name, where?, body)`. `options` are those of `pageTest`.
+ *
+ * A step gets the page as the one before left it. `where` changes the `viewport`, `colorScheme` or `reducedMotion`, and
+ * follows a link to `hash` without a load. With `hash`, give `waitFor` a selector that matches only once that route shows.
+ *
+ * After a failure, the steps are skipped until one has a `hash` or is marked `alone`. That one gets a new page.
  */
-export function sharedPageTests(options) {
-  let shared;
-  const release = async (open, hasPassed) => {
-    shared = hasPassed ? open : undefined;
-    if (!hasPassed) await open.close();
+export function journey(title, options = {}) {
+  let [shared, isBroken] = [undefined, false];
+  const end = async (hasPassed = true) => {
+    const open = shared;
+    shared = undefined;
+    if (open?.context.browser().isConnected()) await open.close(hasPassed);
   };
   // The browser outlives the file if other files run in the same process.
-  after(() => shared?.context.browser().isConnected() && shared.close());
-  return (name, body) => register(name, options, body, () => shared ?? openPage(options), release);
+  after(() => end());
+  return (name, ...rest) => {
+    const [where, body] = rest.length === 2 ? rest : [{}, rest[0]];
+    const all = { ...options, ...where };
+    const acquire = async () => {
+      if (shared) return { ...shared, arrive: () => moveTo(shared.page, where) };
+      if (isBroken && where.hash === undefined && !where.alone) return undefined;
+      isBroken = true;
+      shared = await load(all);
+      endJourney = end;
+      return shared;
+    };
+    register(`${title}: ${name}`, all, body, acquire, async (_open, hasPassed) => {
+      isBroken = !hasPassed;
+      // The step has checked its problems itself.
+      if (all.expectProblems) shared.problems.length = 0;
+      if (!hasPassed) await end(false);
+    });
+  };
 }
+
+async function load(options) {
+  await endJourney();
+  return (isFresh(options) ? openPage : reusePage)(options);
+}
+
+/** Applies a step's `where` to a page that is already open. */
+async function moveTo(page, { viewport, colorScheme, reducedMotion, hash, waitFor }) {
+  if (viewport) await page.setViewportSize(viewport);
+  if (colorScheme || reducedMotion) await page.emulateMedia({ colorScheme, reducedMotion });
+  if (hash !== undefined) await follow(page, hash);
+  if (waitFor) await page.waitForSelector(waitFor);
+  await settled(page);
+}
+
+/** Follows a link to `hash` within the page, and waits until the page has been told. */
+export function follow(page, hash) {
+  return page.evaluate((hash) => {
+    if (location.hash === hash) throw new Error(`the page is already at ${hash}, so that the step would not start afresh`);
+    return new Promise((done) => {
+      addEventListener("hashchange", () => done(), { once: true });
+      location.hash = hash;
+    });
+  }, hash);
+}
+
+/** The name of the test in progress. */
+let testName;
 
 function register(name, options, body, acquire, release) {
   test(name, { timeout: 600_000 }, async (t) => {
+    testName = name;
     const open = await acquire();
+    if (!open) return t.skip("an earlier step of its journey failed");
     let hasPassed = false;
     try {
+      await open.arrive?.();
       await body({ ...open, t, note: (text) => t.diagnostic(text) });
       if (!options.expectProblems) {
         await open.settle();
@@ -115,7 +175,7 @@ function register(name, options, body, acquire, release) {
 export async function openPage(options = {}) {
   const profile = await newProfile(options);
   await prepare(profile.context, options);
-  return open(profile, await profile.context.newPage(), options, "fresh", () => profile.context.close());
+  return open(profile, await profile.context.newPage(), options, () => profile.context.close());
 }
 
 /** The profiles that no test is using, with and without a touch screen, which a profile cannot change. */
@@ -131,7 +191,7 @@ export async function reusePage(options) {
   profile.reused ??= await ReusedProfile.of(profile.context, site.origin + site.also(BLANK.html));
   profile.problems = [];
   const undo = await prepare(profile.context, options);
-  return open(profile, await profile.reused.begin(), options, kept ? "reused" : "fresh", async (hasPassed) => {
+  return open(profile, await profile.reused.begin(), options, async (hasPassed) => {
     // A page that had problems may still report one.
     const isFit = hasPassed && (await profile.reused.end(undo, { keepsTab: !options.expectProblems }).catch(() => false));
     if (isFit) idle.set(touch, profile);
@@ -156,8 +216,15 @@ async function newProfile(options) {
   const profile = { context, server, file, problems: [], origins: [server.origin] };
   const isOfSite = (url) => (file ? url.split(/[?#]/)[0] === file : profile.origins.some((origin) => url.startsWith(`${origin}/`)));
   await watch(context, isOfSite, (problem) => profile.problems.push(problem));
+  context.on("request", countLoad);
   await context.addInitScript(countFrames);
   return profile;
+}
+
+/** Records a load of the page in a tab or a frame, for the limit in `tests/budget.txt`. The tests' own small pages are free. */
+function countLoad(request) {
+  const log = process.env.LIGHTCONE_PAGE_LOADS;
+  if (log && request.isNavigationRequest() && !request.url().includes("/extra/")) appendFileSync(log, `${testName}\n`);
 }
 
 /** Gives a profile the routes, scripts and permissions of a test. Returns a function that takes back the last two. */
@@ -172,10 +239,10 @@ async function prepare(context, options) {
   return () => Promise.all([...scripts.map((script) => script.dispose()), options.permissions && context.clearPermissions()]);
 }
 
-async function open(profile, page, options, age, close) {
+async function open(profile, page, options, close) {
   const { context, server, file, problems } = profile;
   profile.origins = [server.origin];
-  const visit = async (page, visited, kind) => {
+  const visit = async (page, visited) => {
     await Promise.all([page.setViewportSize(screenOf(options)), page.emulateMedia({ media: null, contrast: "no-preference", ...mediaOf(options) })]);
     const path = visited.html === undefined ? (options.origin ? "/" : MOUNT) : server.also(visited.html);
     const url = `${file ?? server.origin + path}${visited.query ?? ""}${visited.hash ?? ""}`;
@@ -188,16 +255,15 @@ async function open(profile, page, options, age, close) {
       // The application renders two frames before it removes the loading screen, which queues and replays keys until then.
       if (drawn !== "main" && !drawn.startsWith("#boot")) await page.locator("#boot").waitFor({ state: "detached" });
     }
-    if (process.env.LIGHTCONE_PAGES_OPENED) appendFileSync(process.env.LIGHTCONE_PAGES_OPENED, `${kind} ${url}\n`);
     return page;
   };
-  await visit(page, options, age);
+  await visit(page, options);
   return {
     page,
     context,
     problems,
     url: page.url(),
-    another: async (visited) => visit(await context.newPage(), visited, "another"),
+    another: async (visited) => visit(await context.newPage(), visited),
     allow: (origin) => profile.origins.push(origin),
     settle: () => settle(context),
     screenshot: async (name, of = page) => process.env.LIGHTCONE_SCREENSHOTS && screenshot(of, name),

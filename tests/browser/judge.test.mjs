@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { CLI, firstUnlessAll, sharedPageTests } from "./harness.mjs";
+import { CLI, firstUnlessAll, journey } from "./harness.mjs";
 import { EXERCISES, judgeAll, solutions } from "./solutions.mjs";
 
-const judgeTest = sharedPageTests({ guided: true });
+const judgeTest = journey("the judge", { guided: true });
 
 for (const exercise of EXERCISES) {
   judgeTest(`wrong solutions of ${exercise} are answered as on the command line`, async ({ page }) => {

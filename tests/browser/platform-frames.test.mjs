@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { openHandIn, saved } from "./hand-in.mjs";
-import { BLANK, pageTest, sharedPageTests } from "./harness.mjs";
+import { BLANK, pageTest, journey } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
 import { choose } from "./sketch.mjs";
 import { button, eventually, started, stored } from "./words.mjs";
@@ -13,7 +13,7 @@ const [DOCUMENTED] = /sandbox="[^"]+"/.exec(readFileSync(new URL("../../docs/ref
 const HOST = { ...BLANK, guided: true };
 
 /** A cross-site frame prevents reuse of the profile, so tests that need only a new frame share one host page. */
-const hostTest = sharedPageTests(HOST);
+const hostTest = journey("a platform", HOST);
 
 /**
  * Embeds `address` in a cross-site host page and returns the frame. The host records all messages in `told`.

@@ -164,7 +164,7 @@ fn run(page: Page, size: Size, mut queue: Vec<File>) -> TaskResult<Counts> {
                 .env("LIGHTCONE_DIST", page.folder())
                 .env("LIGHTCONE_DOWNLOADS", &downloads)
                 .env("LIGHTCONE_CLI", &program)
-                .env("LIGHTCONE_PAGES_OPENED", &opened)
+                .env("LIGHTCONE_PAGE_LOADS", &opened)
                 .env("CHROMIUM", &browser.headless)
                 .envs(firefox.iter().map(|firefox| ("FIREFOX", firefox)));
             let counts = batch::run(files, &mut node);
@@ -215,7 +215,7 @@ fn files_of(part: TestGroup, share: TestScope, names: &[String]) -> Vec<File<'_>
 fn with_lessons<'a>(names: &'a [String], lessons: &[String]) -> Vec<File<'a>> {
     let mut files: Vec<_> = names.iter().map(|name| (name.as_str(), None)).collect();
     if !lessons.is_empty() && !names.iter().any(|name| name == ALL_LESSONS) {
-        files.push((ALL_LESSONS, Some(format!("^({}) is played", lessons.join("|")))));
+        files.push((ALL_LESSONS, Some(format!("(^|: )({}) is played", lessons.join("|")))));
     }
     files
 }
@@ -258,7 +258,7 @@ mod tests {
         let names = ["a", "a-very-long-file", ALL_LESSONS].map(str::to_owned);
         let lessons = ["ghost", "herd"].map(str::to_owned);
         assert_eq!(queue(&names, &lessons), [(ALL_LESSONS, None), ("a-very-long-file", None), ("a", None)]);
-        let pattern = Some("^(ghost|herd) is played".to_owned());
+        let pattern = Some("(^|: )(ghost|herd) is played".to_owned());
         assert_eq!(queue(&names[..1], &lessons), [(ALL_LESSONS, pattern), ("a", None)]);
         assert_eq!(queue(&names[..1], &[]), [("a", None)]);
     }
