@@ -41,6 +41,8 @@ mod queue;
 mod recording;
 mod rule;
 mod script;
+#[cfg(count_steps)]
+mod step_count;
 mod tape;
 mod topology;
 mod trace;

@@ -23,6 +23,8 @@ impl Engine {
             Some(limit @ Ended::Limit(_)) => return Err(limit.clone()),
             Some(_) => self.state.ended = None,
         }
+        #[cfg(count_steps)]
+        crate::sim::step_count::add();
         let before = self.turns();
         let chosen = match self.state.front {
             Some(ForcedTurn::Timer(node)) => Some(ForcedTurn::Timer(node)),
