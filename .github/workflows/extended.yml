@@ -1,5 +1,5 @@
-# Runs what `.ci/run` leaves out to save time: the API documentation, the README's commands as they are written, and more
-# seeds, themes, window sizes and lessons.
+# Runs what `.ci/run` leaves out to save time: the API documentation, the README's commands as they are written, trunk, the
+# release page, and more seeds, themes, window sizes and lessons.
 # The schedule needs the repository variable SCHEDULED_CHECKS, which forks and other copies do not inherit.
 name: Extended
 

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
-import { BLANK, DIST, pageTest } from "./harness.mjs";
+import { BLANK, DIST, IS_RELEASE, pageTest } from "./harness.mjs";
 import { chooseScene, shownScene, tools } from "./lab.mjs";
 import { MOUNT } from "./serve.mjs";
 import { settled } from "./waiting.mjs";
@@ -21,10 +21,9 @@ const ONLY_LAB = /\/chunk-extras-lab-panels-\w+\.wasm/;
 
 const source = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 
-/** The download size limits in KB, by address or by the name of their constant. */
+/** The download size limits in KB for this build, by address. */
 const LIMITS = Object.fromEntries(
-  [...source("xtask/src/page/weight.rs").matchAll(/(?:\("(#[^"]+)",|const (\w+): u64 =) ([\d_]+)/g)]
-    .map(([, address, name, limit]) => [address ?? name, Number(limit.replaceAll("_", ""))]),
+  [...source("xtask/src/page/limits.txt").matchAll(/^(#\S+) +(\d+) +(\d+)$/gm)].map(([, address, release, ci]) => [address, Number(IS_RELEASE ? release : ci)]),
 );
 
 const PROTOCOLS = readdirSync(new URL("../../src/course/protocols/catalogue", import.meta.url)).map((id) => `#home/${id}`);
@@ -84,10 +83,10 @@ for (const [hash, shown, limit = LIMITS[hash]] of [
   ["#draw", ".sketch .event"],
   ["#step", ".game-target"],
   ["#thruster", ".answer"],
-  ["#home/debris", ".is-debris", LIMITS.LAB],
-  ["#lab", ".is-debris", LIMITS.LAB],
+  ["#lab", ".is-debris", LIMITS["#home/debris"]],
+  ...(EXTENDED ? [["#home/debris", ".is-debris"]] : []),
   // The protocols share their chunks.
-  ...firstUnlessExtended(PROTOCOLS, 2).map((hash) => [hash, RUN, LIMITS.LAB]),
+  ...firstUnlessExtended(PROTOCOLS).map((hash) => [hash, RUN, LIMITS["#home/PROTOCOL"]]),
 ]) {
   pageTest(`the files that the browser requests for ${hash} are within its download size limit`, VISITOR, async ({ context, another, note }) => {
     const files = new Set();
@@ -98,7 +97,7 @@ for (const [hash, shown, limit = LIMITS[hash]] of [
     await page.waitForLoadState("networkidle");
     await settled(page);
     context.off("request", record);
-    const size = [...files].reduce((sum, file) => sum + statSync(join(DIST, `${file}.br`)).size, 0) / 1000;
+    const size = [...files].reduce((sum, file) => sum + statSync(join(DIST, IS_RELEASE ? `${file}.br` : file)).size, 0) / 1000;
     note(`${size} of ${limit} KB`);
     assert.ok(size <= limit, `${size} KB: ${[...files].join(" ")}`);
   });

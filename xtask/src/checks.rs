@@ -6,6 +6,7 @@
 
 mod batch;
 mod browser;
+mod budget;
 mod changes;
 mod install;
 mod job;
@@ -20,6 +21,7 @@ mod readme;
 mod report;
 mod slowest;
 mod sweeps;
+pub mod times;
 mod trunk;
 mod wasm;
 mod webkit;
@@ -29,7 +31,7 @@ use crate::page::{BuildMode, module};
 use crate::{TaskResult, say, tools};
 use browser::Page;
 use job::Job;
-use parts::{Chosen, LONG, Prerequisite, Selection, Size};
+use parts::{Chosen, LONG, Part, Prerequisite, Selection, Size, TestScope};
 use passed::Passed;
 use plan::{Plan, Step};
 use report::Report;
@@ -40,12 +42,12 @@ pub use native::OPTIMISED;
 /// Name of the background job that installs the tools for `cargo xtask test`.
 const TEST_TOOLS: &str = "test-tools";
 /// Name of the background job that installs the tools for `cargo xtask ci`.
-const ALL_TOOLS: &str = "tools";
+const CI_TOOLS: &str = "tools";
 
-/// The job that compiles the release page's WebAssembly, without splitting or optimising it.
+/// The job that compiles the WebAssembly of CI's page, without splitting it.
 const COMPILE_PAGE: &str = "compile-page";
 
-/// Starts compiling the release page in the background, and returns at once.
+/// Starts compiling CI's page in the background, and returns at once.
 ///
 /// Much of that build uses one core, so starting it before `cargo test` fills idle time. The later build of
 /// the page waits for cargo's lock, reuses the result, and reports any compile error.
@@ -72,20 +74,21 @@ pub fn test(options: &[&str]) -> TaskResult {
 pub fn ci(options: &[&str]) -> TaskResult {
     let (resume, options): (Vec<&str>, Vec<&str>) = options.iter().partition(|option| **option == "--resume");
     let selection = Selection::parse_ci(&options)?;
-    // Passes are recorded only for the small size, and say nothing about the extended one.
-    run(&selection, !resume.is_empty() && selection.share == Selection::CI.share)
+    run(&selection, !resume.is_empty())
 }
 
 fn run(selection: &Selection, is_resumed: bool) -> TaskResult {
     let (mut report, passed) = (Report::start(), Passed::open());
-    let mut must_run = |name, output| {
-        let is_skipped = is_resumed && passed.has(name, output);
+    // A pass at one size says nothing about another.
+    let key = |part: &Part| format!("{}-{:?}", part.name, selection.share.size());
+    let mut must_run = |name, key: &str, output| {
+        let is_skipped = is_resumed && passed.has(key, output);
         if is_skipped {
             report.resumed(name);
         }
         !is_skipped
     };
-    let mut parts = Vec::from_iter(selection.parts().filter(|part| must_run(part.name, None)));
+    let mut parts = Vec::from_iter(selection.parts().filter(|part| must_run(part.name, &key(part), None)));
     let needs_page = parts.iter().any(|part| part.after == Prerequisite::ToolsAndPage);
     // Beside the longer parts, the sweeps fill the time in which a core would be idle, and report last.
     let has_sweeps = needs_page && parts.iter().any(|part| part.name == native::SWEEPS);
@@ -98,12 +101,13 @@ fn run(selection: &Selection, is_resumed: bool) -> TaskResult {
             parts::names(parts.iter().copied())
         ));
     }
-    let page = selection.share.page();
-    let mut page = (needs_page && must_run(page.name(), Some(&page.folder()))).then(|| page.start_build());
+    let page = selection.page();
+    let is_page_built = needs_page && must_run(page.name(), page.name(), Some(&page.folder()));
+    let mut page = is_page_built.then(|| page.start_build());
     let mut tools = match selection.chosen {
         _ if parts.iter().all(|part| part.after == Prerequisite::Nothing) => None,
         Chosen::Test => Some(Job::start(TEST_TOOLS)),
-        Chosen::Ci | Chosen::All | Chosen::Only(LONG) => Some(Job::start(ALL_TOOLS)),
+        Chosen::Ci | Chosen::All | Chosen::Only(LONG) => Some(Job::start(CI_TOOLS)),
         Chosen::Only(_) => None,
     };
     let mut built = Ok(());
@@ -128,8 +132,8 @@ fn run(selection: &Selection, is_resumed: bool) -> TaskResult {
                 None => (part.run)(selection.share),
             }
         });
-        if selection.share == Selection::CI.share {
-            passed.record(part.name, None, !report.has_failed(part.name));
+        if selection.share != TestScope::Quick {
+            passed.record(&key(part), None, !report.has_failed(part.name));
         }
     }
     if let Some(sentence) = selection.left_out() {
@@ -189,7 +193,7 @@ pub fn check(since: Option<&str>) -> TaskResult {
         report.part("wasm", "WebAssembly tests in headless Chromium", || wasm::tests(Size::Small));
     }
     if has(Step::Trunk) {
-        report.part("trunk", "`trunk serve` without a network", || trunk::tests(Size::All));
+        report.part("trunk", "`trunk serve` without a network", trunk::serve);
     }
     if has(Step::Outside) {
         report.part("outside", "The manual's recipes outside the workspace", outside::tests);
@@ -216,17 +220,20 @@ pub fn check(since: Option<&str>) -> TaskResult {
 /// # Errors
 /// Fails if the job fails or does not exist.
 pub fn job(name: &str) -> TaskResult {
+    job::measured(name, || work(name))
+}
+
+fn work(name: &str) -> TaskResult {
     use tools::{browser, cargo_tools};
     // `and` is eager, so every tool is tried even after a failure. Different parts need different tools.
     match name {
-        COMPILE_PAGE => module::build(BuildMode::Checked, true),
+        COMPILE_PAGE => module::build(BuildMode::Ci, true),
         TEST_TOOLS => browser::install().and(cargo_tools::install_wasm_bindgen()).map(drop),
-        ALL_TOOLS => {
-            job(TEST_TOOLS).and(browser::install_firefox()).and(cargo_tools::install_trunk()).map(drop)
-        }
+        CI_TOOLS => work(TEST_TOOLS).and(browser::install_firefox()).map(drop),
         _ if let Some(outcome) = sweeps::run_job(name) => outcome,
         _ => {
-            let page = [Page::Development, Page::Release].into_iter().find(|page| page.name() == name);
+            let page =
+                [Page::Development, Page::Ci, Page::Release].into_iter().find(|page| page.name() == name);
             page.ok_or_else(|| format!("there is no job `{name}`"))?.build()
         }
     }

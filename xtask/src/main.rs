@@ -47,8 +47,9 @@ Test:
       native test: see docs/development/contributing.md.
   ci [--resume] [--only PART]
       Run the checks that CI adds to `cargo test`: linters, slow tests, long simulations, WebAssembly tests,
-      the trunk build, and browser tests of the optimised site. --resume skips parts that passed on the same
-      files. `--only extended` runs the further seeds, themes, window sizes and lessons that CI leaves out.
+      trunk's hook and browser tests. --resume skips parts that passed on the same files. `--only extended` runs
+      what CI leaves out: more seeds, window sizes and lessons, trunk, and the release page with its download
+      limits. `--only extended:PART` runs one part of that.
   fuzz [TARGET] [SECONDS]
       Fuzz the target link, cli_args, import or figure (default: all four, for 60 seconds each).
 
@@ -96,8 +97,9 @@ fn main() -> ExitCode {
         ["test", options @ ..] => checks::test(options),
         ["ci", options @ ..] => checks::ci(options),
         ["learn-pages", folder] => page::learn::add_to(folder.as_ref()),
-        // Internal commands, used by background jobs, the hook in `Trunk.toml`, and `src/build.rs`.
+        // Internal commands, used by `.ci/run`, background jobs, the hook in `Trunk.toml`, and `src/build.rs`.
         ["job", name] => checks::job(name),
+        ["times"] => checks::times::print(),
         ["precompile-page"] => checks::precompile_page(),
         ["page-for-trunk"] => page::make_for_trunk(),
         ["page-for-program", folder] => page::make(page::BuildMode::Release, folder.as_ref()),

@@ -58,7 +58,7 @@ use split::Chunk;
 use texts::WORDS;
 
 /// Identifies trunk's reload script, by a placeholder that trunk fills in when it serves the page.
-const TRUNK_MARK: &str = "{{__TRUNK";
+pub const TRUNK_MARK: &str = "{{__TRUNK";
 
 /// File names of the scripts that start [`module::WORKERS`], in the same order.
 const WORKER_SCRIPTS: [&str; 3] = ["reader.js", "judge.js", "packer.js"];
@@ -72,15 +72,23 @@ pub enum BuildMode {
     Release,
     /// A release build for distribution, which fails if the optimiser or another tool is missing.
     Optimised,
-    /// The release build used by automated checks. Unlike `Optimised`, it also fails if code splitting fails
-    /// or a size limit is exceeded, and it spends less time on compression.
+    /// The release build that the extended checks test. Unlike `Optimised`, it also fails if code splitting
+    /// fails or a size limit is exceeded, and it spends less time on compression.
     Checked,
+    /// The build that CI tests. It is like `Checked`, but skips link-time optimisation and `wasm-opt`, and so
+    /// has size limits of its own.
+    Ci,
 }
 
 impl BuildMode {
     /// Returns whether a missing build tool is an error in this mode.
     fn needs_tools(self) -> bool {
-        matches!(self, Self::Optimised | Self::Checked)
+        self == Self::Optimised || self.is_strict()
+    }
+
+    /// Returns whether it is an error if code splitting fails or a size limit is exceeded.
+    fn is_strict(self) -> bool {
+        matches!(self, Self::Checked | Self::Ci)
     }
 
     /// Returns a message that tells the user how long the first build takes.
@@ -178,11 +186,14 @@ pub fn differences(ours: &Path, theirs: &Path) -> TaskResult<Vec<String>> {
 
 fn build(form: BuildMode, base: Option<&BaseUrl>) -> TaskResult<Page> {
     let is_release = form != BuildMode::Development;
-    let (optimiser, minifier) = if is_release { (Optimiser::find(), Minifier::find()) } else { (None, None) };
-    if form.needs_tools() && (optimiser.is_none() || minifier.is_none()) {
+    let wants_optimiser = is_release && form != BuildMode::Ci;
+    let optimiser = wants_optimiser.then(Optimiser::find).flatten();
+    let minifier = is_release.then(Minifier::find).flatten();
+    let lacks_optimiser = wants_optimiser && optimiser.is_none();
+    if form.needs_tools() && (lacks_optimiser || minifier.is_none()) {
         return Err("the downloads and the checks need the optimised page, and there is no wasm-opt of version 132 or newer, or no esbuild.".to_owned());
     }
-    if is_release && optimiser.is_none() {
+    if lacks_optimiser {
         say::warning(
             "no wasm-opt of version 132 or newer: the page works, but its WebAssembly is larger than necessary. \
              `cargo xtask build` installs one if Node is available.",
@@ -224,7 +235,7 @@ fn build(form: BuildMode, base: Option<&BaseUrl>) -> TaskResult<Page> {
     let loaded = Vec::from_iter(
         weight::limits()
             .iter()
-            .map(|(address, _)| [by_all.to_vec(), loader::files_of(&files, address, judge)].concat()),
+            .map(|limit| [by_all.to_vec(), loader::files_of(&files, &limit.address, judge)].concat()),
     );
     Ok(Page { form, files, loaded })
 }

@@ -2,7 +2,7 @@
 //! separately loaded chunks.
 //!
 //! Any other reference, even through a static table, pulls the code into the referrer's chunk. The size
-//! limits in `xtask/src/page/weight.rs` detect this. Without the `split` feature, all code is in one module.
+//! limits in `xtask/src/page/limits.txt` detect this. Without the `split` feature, all code is in one module.
 
 use std::cell::Cell;
 use std::pin::Pin;

@@ -1,5 +1,5 @@
 /*! Tests the page served by `trunk serve` at `LIGHTCONE_ORIGIN`. Unlike the other servers, trunk responds to a request for a
- * missing file with the page itself.
+ * missing file with the page itself. Without that variable, tests the development page in `LIGHTCONE_DIST`.
  */
 
 import { readFileSync } from "node:fs";

@@ -7,6 +7,7 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::batch::{self, File};
+use super::budget::{Tally, Unit};
 use super::job::Job;
 use super::native;
 use super::parts::{Size, TestScope};
@@ -53,6 +54,8 @@ const DOWNLOADS: [(&str, &[Part]); 3] =
 pub enum Page {
     /// The development build, as made by `cargo xtask serve`.
     Development,
+    /// The release build without its costly optimisations: see [`BuildMode::Ci`].
+    Ci,
     /// The optimised release build.
     Release,
 }
@@ -62,6 +65,7 @@ impl Page {
     pub fn name(self) -> &'static str {
         match self {
             Self::Development => "development-page",
+            Self::Ci => "ci-page",
             Self::Release => "release-page",
         }
     }
@@ -77,21 +81,22 @@ impl Page {
 
     /// Builds the page.
     pub fn build(self) -> TaskResult {
-        match self {
-            Self::Development => page::make(BuildMode::Development, &self.folder()),
-            Self::Release => {
-                let passed = Passed::open();
-                let built = site::build(BuildMode::Checked);
-                passed.record(self.name(), Some(&self.folder()), built.is_ok());
-                built
-            }
-        }
+        let passed = Passed::open();
+        let built = match self {
+            Self::Development => return page::make(BuildMode::Development, &self.folder()),
+            Self::Ci => site::prepare(BuildMode::Ci).and_then(|()| page::make(BuildMode::Ci, &self.folder())),
+            Self::Release => site::build(BuildMode::Checked),
+        };
+        passed.record(self.name(), Some(&self.folder()), built.is_ok());
+        built
     }
 
     /// Returns the page's output folder.
     pub fn folder(self) -> PathBuf {
         match self {
             Self::Development => shell::target_dir().join("dist-check"),
+            // The harness recognises this build by the folder's name.
+            Self::Ci => shell::target_dir().join("dist-ci"),
             Self::Release => shell::root().join(site::DIST),
         }
     }
@@ -128,17 +133,26 @@ pub fn run_share(part: TestGroup, share: TestScope) -> TaskResult<Counts> {
         Err(why) if share == TestScope::Quick => say::warning(&why),
         outcome => outcome?,
     }
-    run(share.page(), share.size(), files_of(part, share, &names()?))
+    let loads =
+        Tally::start(if part == TestGroup::Lessons { "lessons" } else { "screens" }, Unit::PageLoads)?;
+    let counts = run(share.page(), share.size(), files_of(part, share, &names()?), &loads)?;
+    Ok(counts + loads.check(share)?)
+}
+
+/// Checks the browser's requests against the download limits of the release page, which must already be built.
+pub fn downloads() -> TaskResult<Counts> {
+    let file = ("chunks", Some("download size limit".to_owned()));
+    run(Page::Release, Size::Extended, vec![file], &Tally::start("downloads", Unit::PageLoads)?)
 }
 
 /// Runs all cases of the browser test files in `names`. Also plays `lessons`, unless one of those files
 /// already plays every lesson.
 pub fn run_chosen(page: Page, names: &[String], lessons: &[String]) -> TaskResult<Counts> {
     tools::browser::install_font()?;
-    run(page, Size::All, with_lessons(names, lessons))
+    run(page, Size::All, with_lessons(names, lessons), &Tally::start("chosen", Unit::PageLoads)?)
 }
 
-fn run(page: Page, size: Size, mut queue: Vec<File>) -> TaskResult<Counts> {
+fn run(page: Page, size: Size, mut queue: Vec<File>, loads: &Tally) -> TaskResult<Counts> {
     let names = Vec::from_iter(queue.iter().map(|(name, _)| *name));
     let browser = tools::browser::install()?;
     let firefox = names.contains(&FIREFOX).then(tools::browser::install_firefox).transpose()?;
@@ -146,9 +160,6 @@ fn run(page: Page, size: Size, mut queue: Vec<File>) -> TaskResult<Counts> {
     // Some tests compare the page's results with those of the native binary.
     let program = native::program()?;
     let downloads = make_downloads(page, &names)?;
-    // The harness logs each page that it opens, because Node counts a file without tests as a passed test.
-    let opened = shell::target_dir().join("pages-opened.txt");
-    fs::write(&opened, "").map_err(|why| format!("cannot write {}: {why}", opened.display()))?;
 
     // Use a custom queue, because Node's runner orders files by name.
     longest_first(&mut queue, |name| fs::metadata(batch::path(name)).map_or(0, |file| file.len()));
@@ -164,7 +175,7 @@ fn run(page: Page, size: Size, mut queue: Vec<File>) -> TaskResult<Counts> {
                 .env("LIGHTCONE_DIST", page.folder())
                 .env("LIGHTCONE_DOWNLOADS", &downloads)
                 .env("LIGHTCONE_CLI", &program)
-                .env("LIGHTCONE_PAGE_LOADS", &opened)
+                .envs([loads.variable()])
                 .env("CHROMIUM", &browser.headless)
                 .envs(firefox.iter().map(|firefox| ("FIREFOX", firefox)));
             let counts = batch::run(files, &mut node);
@@ -175,7 +186,8 @@ fn run(page: Page, size: Size, mut queue: Vec<File>) -> TaskResult<Counts> {
     };
     std::thread::scope(|scope| (0..workers).for_each(|_| drop(scope.spawn(work))));
 
-    if fs::read_to_string(&opened).is_ok_and(|lines| !lines.is_empty()) {
+    // Node counts a file without tests as a passed test.
+    if loads.total()? > 0 {
         Ok(total.into_inner().expect("adding does not panic"))
     } else {
         Err("the browser tests opened no page".to_owned())
@@ -197,6 +209,9 @@ fn files_of(part: TestGroup, share: TestScope, names: &[String]) -> Vec<File<'_>
     let core = (ALL_LESSONS, Some(format!(" at {CORE_WIDTH} px")));
     let files = |name| match (share, name) {
         (TestScope::Quick, ALL_LESSONS) => vec![core.clone()],
+        (TestScope::Whole(Size::Small), ALL_LESSONS) => {
+            vec![(name, Some(format!(" at {PHONE_WIDTH} px"))), core.clone()]
+        }
         // Split this file across three processes, so that it keeps two cores busy.
         (TestScope::Whole(_), ALL_LESSONS) => vec![
             (name, Some(format!(" at {PHONE_WIDTH} px"))),
@@ -240,7 +255,7 @@ mod tests {
         for name in &names {
             let runs = whole.iter().flatten().filter(|(file, _)| file == name);
             let filtered = Vec::from_iter(runs.map(|(_, pattern)| pattern.is_some()));
-            assert_eq!(filtered, if name == ALL_LESSONS { &[true; 3][..] } else { &[false] }, "{name}");
+            assert_eq!(filtered, if name == ALL_LESSONS { &[true; 2][..] } else { &[false] }, "{name}");
         }
         assert!(
             DOWNLOADS.iter().all(|(name, _)| !QUICK.contains(name)),

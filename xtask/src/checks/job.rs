@@ -7,32 +7,52 @@
 use std::fs::{self, File};
 use std::path::PathBuf;
 use std::process::Child;
-use std::thread::JoinHandle;
 
+use super::times::Meter;
 use crate::{TaskResult, say, shell};
+
+/// The start of a job's last line of output, which is followed by its duration in seconds.
+const DURATION: &str = "    seconds in the background: ";
 
 /// A handle to a background xtask process.
 pub struct Job {
     /// The job's name, as passed to [`super::job()`].
     pub name: &'static str,
-    thread: JoinHandle<(TaskResult, u64)>,
+    // Nothing waits for it before `join`, because that would add its processor time to the part in progress.
+    process: TaskResult<Child>,
 }
 
 impl Job {
     /// Starts the job called `name` in a background process.
     pub fn start(name: &'static str) -> Self {
-        say::step(&format!("In the background: {name} (output in {})", log(name).display()));
-        let watch = say::Stopwatch::start();
-        Self { name, thread: std::thread::spawn(move || (run(name), watch.seconds())) }
+        Self { name, process: spawn(name) }
     }
 
     /// Waits for the job and prints its output. Returns its result and its duration in seconds.
     pub fn join(self) -> (TaskResult, u64) {
-        say::step(&format!("Waiting for the background job: {}", self.name));
-        let outcome = self.thread.join().expect("waiting for a process does not panic");
-        output(self.name).lines().for_each(say::line);
-        outcome
+        let name = self.name;
+        say::step(&format!("Waiting for the background job: {name}"));
+        let outcome = self.process.and_then(|mut process| match process.wait() {
+            Ok(status) if status.success() => Ok(()),
+            Ok(_) => Err(format!("the job {name} failed; its output is above")),
+            Err(why) => Err(format!("cannot wait for the job {name}: {why}")),
+        });
+        let output = output(name);
+        output.lines().for_each(say::line);
+        let seconds = output.lines().rev().find_map(|line| line.strip_prefix(DURATION)?.parse().ok());
+        (outcome, seconds.unwrap_or_default())
     }
+}
+
+/// Does the `work` of the job called `name`, in the job's own process, and records its times.
+///
+/// # Errors
+/// Returns any error from `work`.
+pub fn measured(name: &str, work: impl FnOnce() -> TaskResult) -> TaskResult {
+    let meter = Meter::start();
+    let outcome = work();
+    say::line(&format!("{DURATION}{}", meter.record(name)));
+    outcome
 }
 
 /// Returns what the job called `name` has printed.
@@ -42,16 +62,11 @@ pub fn output(name: &str) -> String {
 
 /// Starts a job that continues after this process has ended. Nobody reads its result.
 pub fn detach(name: &str) -> TaskResult {
-    say::step(&format!("In the background: {name} (output in {})", log(name).display()));
     spawn(name).map(drop)
 }
 
-fn run(name: &str) -> TaskResult {
-    let status = spawn(name)?.wait().map_err(|why| format!("cannot wait for the job {name}: {why}"))?;
-    if status.success() { Ok(()) } else { Err(format!("the job {name} failed; its output is above")) }
-}
-
 fn spawn(name: &str) -> TaskResult<Child> {
+    say::step(&format!("In the background: {name} (output in {})", log(name).display()));
     let failed = |why| format!("cannot start the job {name}: {why}");
     fs::create_dir_all(shell::target_dir()).map_err(failed)?;
     let output = File::create(log(name)).map_err(failed)?;

@@ -8,7 +8,7 @@ use super::parts::Size;
 use super::report::succeeds;
 use crate::counts::Counts;
 use crate::page::bundle;
-use crate::page::module::{PACKAGES, SHARED_BUILD};
+use crate::page::module::{self, PACKAGES};
 use crate::tools::rust::WASM;
 use crate::{TaskResult, say, shell, tools};
 
@@ -98,21 +98,23 @@ pub fn clippy_native() -> TaskResult<Counts> {
 }
 
 /// Runs Clippy on the WebAssembly binaries and tests and their workspace dependencies. With `Size::Small`, it
-/// lints during a real build that the `wasm` and `trunk` checks then reuse.
+/// lints during a real build that the `wasm` and `hook` checks then reuse.
 pub fn clippy_wasm(size: Size) -> TaskResult<Counts> {
     tools::rust::components()?;
     tools::rust::wasm_target()?;
     let cargo = |command: &str| {
         let mut cargo = shell::cargo();
         cargo.arg(command).args(PACKAGES).args(["--lib", "--bins", "--test", "web"]);
-        cargo.args(["--target", WASM, "--locked", "--quiet"]);
+        cargo.args(["--locked", "--quiet"]);
         cargo
     };
     let clippy = match size {
         Size::Small | Size::Extended => {
-            has_no_warning(cargo("build").args(["--profile", "test"]).envs(SHARED_BUILD))?
+            let mut build = cargo("build");
+            module::share_ci_build_unsplit(&mut build)?;
+            has_no_warning(&mut build)?
         }
-        Size::All => succeeds(cargo("clippy").args(["--", "-D", "warnings"])),
+        Size::All => succeeds(cargo("clippy").args(["--target", WASM, "--", "-D", "warnings"])),
     };
     Ok(clippy + one_wasm_feature_set()?)
 }

@@ -9,7 +9,8 @@ use std::process::Command;
 
 use serde_json::Value;
 
-use super::parts::Size;
+use super::budget::{Tally, Unit};
+use super::parts::{Size, TestScope};
 use super::plan::Modules;
 use super::report::run_and_count;
 use crate::counts::Counts;
@@ -49,14 +50,17 @@ pub fn tests(size: Size) -> TaskResult<Counts> {
 }
 
 /// Runs the tests that a plain `cargo test` ignores, and those of [`SLOW_UNITS`].
-pub fn slow_tests(size: Size) -> TaskResult<Counts> {
+pub fn slow_tests(scope: TestScope) -> TaskResult<Counts> {
+    let steps = Tally::start("slow-tests", Unit::Steps)?;
     let mut ignored = cargo_test()?;
-    ignored.args(["--no-fail-fast", "--tests", "--", "--ignored"]).envs(size.variables());
+    ignored.args(["--no-fail-fast", "--tests", "--", "--ignored"]);
+    ignored.envs(scope.size().variables()).envs([steps.variable()]);
     let mut units = cargo_test()?;
     units.args(SLOW_UNITS.iter().flat_map(|name| ["--test", name]));
-    units.args(["--no-fail-fast", "--", "--include-ignored"]).envs(size.variables());
+    units.args(["--no-fail-fast", "--", "--include-ignored"]).envs(scope.size().variables());
     Ok(run_and_count(&mut ignored, Counts::read_filtered_cargo)?
-        + run_and_count(&mut units, Counts::read_cargo)?)
+        + run_and_count(&mut units, Counts::read_cargo)?
+        + steps.check(scope)?)
 }
 
 /// Runs the doc tests that a plain `cargo test` omits. Also selects the root package, so that Cargo resolves

@@ -48,17 +48,22 @@ impl TestScope {
 
     /// Returns the build of the page that the browser tests use.
     pub fn page(self) -> Page {
-        if self == Self::Quick { Page::Development } else { Page::Release }
+        match self {
+            Self::Quick => Page::Development,
+            Self::Whole(Size::Small) => Page::Ci,
+            Self::Whole(Size::Extended | Size::All) => Page::Release,
+        }
     }
 }
 
-/// Which xtask commands include a check by default: `test`, `ci`, both, or only `test --all`, which runs
-/// every check.
+/// Which xtask commands include a check by default: `test`, `ci`, both, the extended group, or only
+/// `test --all`, which runs every check.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Tier {
     Test,
     Ci,
     Both,
+    Extended,
     All,
 }
 
@@ -94,7 +99,7 @@ const fn part(
 #[rustfmt::skip]
 const PARTS: &[Part] = {
     use Prerequisite::{Nothing, Tools, ToolsAndPage as Built};
-    use Tier::{All, Both, Ci, Test};
+    use Tier::{All, Both, Ci, Extended, Test};
     &[
         part("format", Ci, Nothing, "Formatting", |_| lints::format()),
         part("javascript", Ci, Nothing, "ESLint and tsc", |_| lints::javascript()),
@@ -102,19 +107,21 @@ const PARTS: &[Part] = {
         part("workflows", All, Nothing, "actionlint", |_| lints::workflows()),
         part("clippy", Ci, Nothing, "Clippy, native and WebAssembly", |it| lints::clippy(it.size())),
         part("benches", All, Nothing, "Formatting and Clippy of the benchmarks", |_| lints::benches()),
-        part("peers", Ci, Nothing, "Clippy of the comparisons with other simulators", |_| lints::peers()),
+        part("peers", Extended, Nothing, "Clippy of the comparisons with other simulators", |_| lints::peers()),
         part("docs", All, Nothing, "Documentation", |_| lints::docs()),
         part("cargo-test", Test, Nothing, "Quick native tests", |it| native::tests(it.size())),
-        part("slow-tests", Both, Nothing, "Slow native tests", |it| native::slow_tests(it.size())),
+        part("slow-tests", Both, Nothing, "Slow native tests", native::slow_tests),
         part("doc-tests", Ci, Nothing, "The remaining doc tests", |_| native::doc_tests()),
         part("sweeps", Ci, Nothing, "Sweeps", |it| sweeps::common(it.size())),
         part("challenges", All, Nothing, "Sweeps of the challenges", |it| sweeps::challenges(it.size())),
         part("wasm", Both, Tools, "WebAssembly tests in headless Chromium", |it| wasm::tests(it.size())),
         part("wasm-pack", All, Tools, "WebAssembly tests through wasm-pack", |_| wasm::wasm_pack()),
-        part("trunk", Ci, Tools, "`trunk serve` without a network", |it| trunk::tests(it.size())),
+        part("hook", Ci, Tools, "Trunk's hook without a network", |_| trunk::hook()),
+        part("trunk", Extended, Tools, "`trunk serve` without a network", |_| trunk::serve()),
         part("outside", All, Tools, "The manual's recipes outside the workspace", |_| outside::tests()),
         part("readme-test", All, Nothing, "The README's `cargo test`", |_| readme::test()),
         part("readme-serve", All, Tools, "The README's `cargo xtask serve`", |_| readme::serve()),
+        part("downloads", Extended, Built, "The release page's download limits", |_| browser::downloads()),
         part("screens", Both, Built, "Browser tests of the screens", |it| browser::run_share(TestGroup::Screens, it)),
         part("lessons", Both, Built, "The lessons in the browser", |it| browser::run_share(TestGroup::Lessons, it)),
         part("webkit", All, Built, "The smoke test in WebKit", |_| webkit::tests(&site())),
@@ -132,14 +139,14 @@ const QUICK: &str = "quick";
 pub const LONG: &str = "long";
 
 /// Name of the group of checks that run with the larger case set of [`Size::Extended`].
-/// `.github/workflows/extended.yml` runs this group on a schedule.
+/// `.github/workflows/extended.yml` runs this group on a schedule. `extended:PART` names one part at that size.
 const EXTENDED: &str = "extended";
 
 /// Named groups of checks that `--only` accepts.
 const GROUPS: [(&str, &[&str]); 6] = [
     (QUICK, &["format", "javascript", "xtask"]),
-    (LONG, &["clippy", "peers", "slow-tests", "doc-tests", "sweeps", "wasm", "trunk", "screens", "lessons"]),
-    (EXTENDED, &["slow-tests", "sweeps", "screens", "lessons"]),
+    (LONG, &["clippy", "slow-tests", "doc-tests", "sweeps", "wasm", "hook", "screens", "lessons"]),
+    (EXTENDED, &["peers", "slow-tests", "sweeps", "trunk", "downloads", "screens", "lessons"]),
     ("native", &["xtask", "cargo-test", "slow-tests", "doc-tests", "sweeps", "challenges"]),
     ("browser", &["screens", "lessons"]),
     ("install", &["program", "npm", "cargo-install", "cargo-package"]),
@@ -186,6 +193,9 @@ impl<'a> Selection<'a> {
             [] => (TestScope::Quick, Chosen::Test),
             ["--all"] => (TestScope::Whole(Size::All), Chosen::All),
             ["--only", EXTENDED] => (TestScope::Whole(Size::Extended), Chosen::Only(EXTENDED)),
+            ["--only", name] if let Some((EXTENDED, part)) = name.split_once(':') => {
+                (TestScope::Whole(Size::Extended), Chosen::Only(part))
+            }
             ["--only", name] => (TestScope::Whole(Size::Small), Chosen::Only(name)),
             ["--all", "--only", name] | ["--only", name, "--all"] => {
                 (TestScope::Whole(Size::All), Chosen::Only(name))
@@ -227,6 +237,14 @@ impl<'a> Selection<'a> {
         })
     }
 
+    /// Returns the build of the page that the selected checks need.
+    pub fn page(&self) -> Page {
+        let needs_release = |part: &Part| {
+            part.after == Prerequisite::ToolsAndPage && matches!(part.tier, Tier::Extended | Tier::All)
+        };
+        if self.parts().any(needs_release) { Page::Release } else { self.share.page() }
+    }
+
     /// Returns a message that says which checks this selection omits, if any.
     pub fn left_out(&self) -> Option<String> {
         let of = |tier| names(PARTS.iter().filter(|part| part.tier == tier));
@@ -236,8 +254,9 @@ impl<'a> Selection<'a> {
                 of(Tier::Ci)
             )),
             Chosen::Ci => Some(format!(
-                "Not run: the quick native tests (`cargo test`); more seeds, window sizes and lessons \
+                "Not run: the quick native tests (`cargo test`); {}, and more seeds, window sizes and lessons \
                  (`cargo xtask ci --only {EXTENDED}`); {} (`cargo xtask test --all`).",
+                of(Tier::Extended),
                 of(Tier::All)
             )),
             Chosen::All => None,
@@ -270,7 +289,7 @@ mod tests {
         );
         assert_eq!(
             names(Selection::CI.parts()),
-            "format, javascript, xtask, clippy, peers, slow-tests, doc-tests, sweeps, wasm, trunk, screens, lessons"
+            "format, javascript, xtask, clippy, slow-tests, doc-tests, sweeps, wasm, hook, screens, lessons"
         );
         assert_eq!(chosen(&["--all"]), Ok((TestScope::Whole(Size::All), names(PARTS.iter()))));
     }
@@ -286,7 +305,10 @@ mod tests {
             Vec::from_iter(selection.parts())
         });
         assert_eq!(names(parts), names(Selection::CI.parts()));
-        assert!(script.contains(&format!("step cargo test {} ", native::OPTIMISED.join(" "))), "{script}");
+        assert!(
+            script.contains(&format!("timed cargo-test cargo test {} ", native::OPTIMISED.join(" "))),
+            "{script}"
+        );
     }
 
     #[test]
@@ -327,6 +349,23 @@ mod tests {
     }
 
     #[test]
+    fn extended_group_has_every_part_that_ci_leaves_to_it_and_runs_in_parts() {
+        let (_, extended) = chosen(&["--only", EXTENDED]).unwrap();
+        for part in PARTS.iter().filter(|part| part.tier == Tier::Extended) {
+            assert!(extended.split(", ").any(|name| name == part.name), "{}", part.name);
+        }
+        let one = chosen(&["--only", "extended:sweeps"]);
+        assert_eq!(one, Ok((TestScope::Whole(Size::Extended), "sweeps".to_owned())));
+    }
+
+    #[test]
+    fn only_ci_tests_the_cheaper_page() {
+        let page = |name| Selection::parse(&["--only", name]).unwrap().page();
+        assert_eq!([Selection::CI.page(), page("screens")], [Page::Ci; 2]);
+        assert_eq!([EXTENDED, "extended:screens", "downloads", "npm"].map(page), [Page::Release; 4]);
+    }
+
+    #[test]
     fn unknown_options_and_check_names_are_rejected() {
         assert!(chosen(&["--only", "brwoser"]).is_err_and(|why| why.contains("native, browser")));
         for options in [&["--al"][..], &["--only"], &["browser"], &["--only", "docs", "--only", "wasm"]] {
@@ -343,6 +382,7 @@ mod tests {
                 Tier::Test => "`test`",
                 Tier::Ci => "`ci`",
                 Tier::Both => "both",
+                Tier::Extended => "`extended`",
                 Tier::All => "`--all`",
             };
             let is_its_row = |line: &str| {

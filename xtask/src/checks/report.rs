@@ -4,6 +4,7 @@ use std::process::Command;
 
 use super::job::Job;
 use super::slowest;
+use super::times::Meter;
 use crate::counts::Counts;
 use crate::{TaskResult, say, shell};
 
@@ -29,13 +30,14 @@ impl Report {
 
     /// Runs one named check and records its result.
     pub fn part(&mut self, name: &'static str, title: &str, run: impl FnOnce() -> TaskResult<Counts>) {
-        let watch = say::Stopwatch::start();
+        let meter = Meter::start();
         let counts = attempt(title, run);
+        let seconds = meter.record(name);
         if !counts.is_good() {
             self.failed.push(name);
         }
-        self.row(name, watch.seconds(), &counts.to_string());
-        say::line(&format!("    {name} took {} s: {counts}", watch.seconds()));
+        self.row(name, seconds, &counts.to_string());
+        say::line(&format!("    {name} took {seconds} s: {counts}"));
         self.total += counts;
     }
 

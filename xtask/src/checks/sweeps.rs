@@ -1,8 +1,9 @@
 //! Runs `tests/sweeps`, the longest native tests.
 
+use super::budget::{Tally, Unit};
 use super::job::{self, Job};
 use super::native::{SWEEPS, cargo_test};
-use super::parts::Size;
+use super::parts::{Size, TestScope};
 use super::report::run_and_count;
 use super::slowest;
 use crate::counts::Counts;
@@ -70,18 +71,21 @@ pub fn challenges(size: Size) -> TaskResult<Counts> {
 }
 
 fn run(filter: &[&str], size: Size) -> TaskResult<Counts> {
+    // The limit is for all sweeps together.
+    let steps = filter.is_empty().then(|| Tally::start(SWEEPS, Unit::Steps)).transpose()?;
     let mut cargo = cargo_test()?;
-    cargo.args(["--config", RUNNER]);
+    cargo.args(["--config", RUNNER]).envs(steps.iter().map(Tally::variable));
     cargo.args(["--no-fail-fast", "--test", SWEEPS, "--"]).args(filter).envs(size.variables());
     if cfg!(unix) {
         cargo.args(["-Zunstable-options", "--report-time"]);
     }
-    run_and_count(&mut cargo, |counts, line| {
+    let counts = run_and_count(&mut cargo, |counts, line| {
         counts.read_filtered_cargo(line);
         if let Some((name, seconds)) = timed(line) {
             slowest::record("sweeps", name, seconds);
         }
-    })
+    })?;
+    Ok(counts + steps.map(|steps| steps.check(TestScope::Whole(size))).transpose()?.unwrap_or_default())
 }
 
 /// Parses a test's name and its duration in whole seconds from a line of test output.

@@ -1,16 +1,19 @@
 //! Tests offline use: after one build, `trunk serve` must serve the same page as xtask without network
 //! access.
 
+use std::ffi::OsStr;
+use std::fs;
 use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
 use super::browser::Page;
-use super::parts::Size;
 use super::report::run_and_count;
+use super::times;
 use crate::counts::Counts;
 use crate::page::{self, module};
-use crate::shell::Background;
+use crate::shell::{Background, Scratch};
 use crate::{TaskResult, say, shell, tools};
 
 /// Trunk's output folder, as set in `Trunk.toml`.
@@ -24,33 +27,57 @@ const MAX_SECONDS: u32 = 10 * 60;
 const PROXIES: [&str; 6] =
     ["http_proxy", "https_proxy", "HTTP_PROXY", "HTTPS_PROXY", "CARGO_HTTP_PROXY", "npm_config_https_proxy"];
 
-/// Builds the page with xtask, runs `trunk serve` offline, compares the two outputs, and opens a lesson and a
-/// challenge.
-pub fn tests(size: Size) -> TaskResult<Counts> {
-    let trunk = tools::cargo_tools::install_trunk()?.join("trunk");
-    let browser = tools::browser::install()?;
-    tools::rust::wasm_target()?;
-    tools::node::install()?;
-    // A reduced run reuses the build of the WebAssembly tests.
-    let shared = (size == Size::Small).then_some((module::AS_TESTS, "1"));
-    tools::rust::components()?;
-    shell::run(shell::cargo().args(["xtask", "job", Page::Development.name()]).envs(shared))?;
+/// The arguments of `cargo` with which `Trunk.toml` calls the hook.
+const HOOK: [&str; 2] = ["xtask", "page-for-trunk"];
 
+/// Runs `trunk serve` offline, and checks the page that it serves.
+pub fn serve() -> TaskResult<Counts> {
+    let trunk = tools::cargo_tools::install_trunk()?.join("trunk");
+    build_with_xtask(None)?;
     let served = shell::root().join(DIST);
-    let _absent = std::fs::remove_dir_all(&served);
+    let _absent = fs::remove_dir_all(&served);
     let address = bind()?.1;
     let mut serve = shell::command(trunk);
-    serve.args(["serve", "--port", &address.port().to_string()]).envs(shared);
-    cut_network(&mut serve)?;
+    cut_network(serve.args(["serve", "--port", &address.port().to_string()]))?;
     let mut server = Background::start(&mut serve)?;
     wait_for(&mut server, address)?;
+    check_page(&served, ("LIGHTCONE_ORIGIN", format!("http://{address}").as_ref()))
+}
 
-    let differences = page::differences(&Page::Development.folder(), &served)?;
+/// Calls the hook offline as trunk does, and checks its page. This spares CI the compilation of trunk, and
+/// reuses the build of the WebAssembly tests.
+pub fn hook() -> TaskResult<Counts> {
+    let shared = (module::AS_TESTS, "1");
+    build_with_xtask(Some(shared))?;
+    let staging = Scratch::new("hook")?;
+    let from_trunk = format!("<body><script>{}_ADDRESS__}}}}</script></body>", page::TRUNK_MARK);
+    fs::write(staging.0.join("index.html"), from_trunk)
+        .map_err(|why| format!("cannot write into {}: {why}", staging.0.display()))?;
+    let mut hook = shell::cargo();
+    cut_network(hook.args(HOOK).env("TRUNK_STAGING_DIR", &staging.0).envs([shared]))?;
+    shell::run(&mut hook)?;
+    // The pages differ only in the reload script, which needs trunk's server.
+    check_page(&staging.0, ("LIGHTCONE_DIST", Page::Development.folder().as_os_str()))
+}
+
+/// Builds the development page while the network can still be used.
+fn build_with_xtask(variable: Option<(&str, &str)>) -> TaskResult {
+    tools::rust::wasm_target()?;
+    tools::node::install()?;
+    let mut build = shell::cargo();
+    // Its time belongs to this part.
+    shell::run(build.args(["xtask", "job", Page::Development.name()]).envs(variable).env_remove(times::LOG))
+}
+
+/// Compares the page in `folder` with xtask's, and opens a lesson and a challenge. The environment variable
+/// `location` tells the browser tests where the page is.
+fn check_page(folder: &Path, location: (&str, &OsStr)) -> TaskResult<Counts> {
+    let differences = page::differences(&Page::Development.folder(), folder)?;
     differences.iter().for_each(|what| say::problem(what));
 
     let mut node = shell::command("node");
     node.args(["--test", "--test-reporter=spec", "tests/browser/install/trunk.test.mjs"]);
-    node.env("LIGHTCONE_ORIGIN", format!("http://{address}")).env("CHROMIUM", browser.headless);
+    node.envs([location]).env("CHROMIUM", tools::browser::install()?.headless);
     Ok(Counts::check(differences.is_empty()) + run_and_count(&mut node, Counts::read_node)?)
 }
 
@@ -81,4 +108,15 @@ fn wait_for(trunk: &mut Background, address: SocketAddr) -> TaskResult {
         std::thread::sleep(Duration::from_secs(1));
     }
     Err(format!("`trunk serve` did not listen within {MAX_SECONDS} s without a network"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::HOOK;
+
+    #[test]
+    fn ci_calls_the_hook_that_trunk_does() {
+        let hook = format!("command = \"cargo\"\ncommand_arguments = {HOOK:?}\n");
+        assert!(include_str!("../../../Trunk.toml").contains(&hook), "{hook}");
+    }
 }

@@ -48,14 +48,14 @@ pub fn is_needed_by(point: &str, file: &str) -> bool {
 /// newer compiler breaks the splitter or its macros.
 ///
 /// # Errors
-/// Returns the error from `split` only for `BuildMode::Checked`. Other builds warn instead.
+/// Returns the error from `split` only for the builds of the checks. Other builds warn instead.
 pub fn attempt<T>(
     form: BuildMode,
     warn: impl FnOnce(&str),
     split: impl FnOnce() -> TaskResult<T>,
 ) -> TaskResult<Option<T>> {
     match (form != BuildMode::Development).then(split).transpose() {
-        Err(why) if form != BuildMode::Checked => {
+        Err(why) if !form.is_strict() => {
             warn(&format!(
                 "cannot build the split page: {why}\nTrying it as one module, whose first screen loads more slowly. \
                  The splitter is tested with Rust {}.",
@@ -127,6 +127,7 @@ mod tests {
             assert_eq!(attempt(form, silent, || Ok(1)), Ok(Some(1)));
         }
         assert!(attempt(BuildMode::Checked, silent, broken).is_err());
+        assert!(attempt(BuildMode::Ci, silent, broken).is_err());
         assert_eq!(attempt(BuildMode::Development, silent, broken), Ok(None));
     }
 

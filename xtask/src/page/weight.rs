@@ -14,20 +14,35 @@ use super::protocols;
 use crate::tools::node;
 use crate::{TaskResult, say, shell};
 
-/// Download size limits per route, in KB after Brotli. They cover everything that is loaded before the route
-/// is interactive. `#play` also stands for the front page, and `#thruster` for any lesson that does not need
-/// the code-checking worker (the judge). `tests/browser/chunks.test.mjs` checks the browser's actual requests
-/// against the same limits.
-const LIMITS: [(&str, u64); 4] = [("#play", 850), ("#draw", 650), ("#step", 1_950), ("#thruster", 3_100)];
+/// The limits on what a route loads before it is interactive, in KB.
+pub struct Limit {
+    /// The route's address.
+    pub address: String,
+    /// The limit for the release page, after Brotli.
+    release: u64,
+    /// The limit for CI's page, uncompressed.
+    ci: u64,
+}
 
-/// The limit for the Lab's opening scene, and for each protocol.
-const LAB: u64 = 2_300;
+/// Returns the limits in `limits.txt`, with one for each protocol.
+pub fn limits() -> Vec<Limit> {
+    let mut limits = Vec::new();
+    for line in include_str!("limits.txt").lines().filter(|line| !line.starts_with("//")) {
+        let [address, release, ci] = Vec::from_iter(line.split_whitespace())[..] else { continue };
+        let [release, ci] = [release, ci].map(|number| number.parse().expect("a limit is a number"));
+        let addresses = match address.strip_suffix("PROTOCOL") {
+            Some(start) => protocols::ids().map(|id| format!("{start}{id}")).collect(),
+            None => vec![address.to_owned()],
+        };
+        limits.extend(addresses.into_iter().map(|address| Limit { address, release, ci }));
+    }
+    limits
+}
 
-/// Returns each route that has a limit, with that limit.
-pub fn limits() -> Vec<(String, u64)> {
-    let screens =
-        LIMITS.into_iter().chain([("#home/debris", LAB)]).map(|(address, limit)| (address.to_owned(), limit));
-    screens.chain(protocols::ids().map(|id| (format!("#home/{id}"), LAB))).collect()
+impl Limit {
+    fn kilobytes(&self, form: BuildMode) -> u64 {
+        if form == BuildMode::Ci { self.ci } else { self.release }
+    }
 }
 
 /// For each route in [`limits`], the names of the files that it loads.
@@ -37,7 +52,7 @@ pub type Loaded = Vec<Vec<String>>;
 /// Without Node, only prints a warning.
 ///
 /// # Errors
-/// Fails if compression fails or a `Checked` build exceeds a limit.
+/// Fails if compression fails or a build of the checks exceeds a limit.
 pub fn compress_and_check(
     folder: &Path,
     files: &Files,
@@ -55,40 +70,50 @@ pub fn compress_and_check(
     let names = files.0.keys().filter(|name| !name.starts_with(previews::FOLDER));
     let is_weighed = |name: &String| loaded.iter().any(|names| names.contains(name));
     let (best, quick): (Vec<_>, Vec<_>) =
-        names.partition(|name| form != BuildMode::Checked || is_weighed(name));
+        names.partition(|name| !form.is_strict() || (form == BuildMode::Checked && is_weighed(name)));
     say::step("Compressing the files");
     shell::run(shell::command("node").arg(script).args(best).arg("--quick").args(quick).current_dir(folder))?;
     let weight = |names: &[String], ending: &str| -> TaskResult<u64> {
         let size = |name| {
-            let path = folder.join(format!("{name}.{ending}"));
+            let path = folder.join(format!("{name}{ending}"));
             Ok(fs::metadata(&path).map_err(|why| format!("cannot read {}: {why}", path.display()))?.len())
         };
         names.iter().map(size).sum()
     };
     let mut sums = Vec::new();
-    for ((address, limit), names) in limits().into_iter().zip(loaded) {
-        let (brotli, gzip) = (weight(names, "br")?, weight(names, "gz")?);
-        say::line(&format!(
-            "    {address} loads {brotli} bytes after brotli, of at most {limit} KB; {gzip} after gzip"
-        ));
-        sums.push(brotli);
+    for (limit, names) in limits().into_iter().zip(loaded) {
+        let (address, limit) = (&limit.address, limit.kilobytes(form));
+        if form == BuildMode::Ci {
+            let bytes = weight(names, "")?;
+            say::line(&format!("    {address} loads {bytes} bytes uncompressed, of at most {limit} KB"));
+            sums.push(bytes);
+        } else {
+            let (brotli, gzip) = (weight(names, ".br")?, weight(names, ".gz")?);
+            say::line(&format!(
+                "    {address} loads {brotli} bytes after brotli, of at most {limit} KB; {gzip} after gzip"
+            ));
+            sums.push(brotli);
+        }
     }
-    // Another compiler produces other sizes, which must not keep the page from being tested.
-    let allows_oversize = std::env::var_os("LIGHTCONE_ALLOW_OVERSIZE").is_some();
-    check(&sums, if allows_oversize { BuildMode::Optimised } else { form })
+    match check(&sums, form) {
+        // Another compiler produces other sizes, which must not keep the page from being tested.
+        Err(why) if std::env::var_os("LIGHTCONE_ALLOW_OVERSIZE").is_some() => say::warning(&why),
+        outcome => outcome?,
+    }
+    Ok(())
 }
 
 fn check(sums: &[u64], form: BuildMode) -> TaskResult {
     let mut over = Vec::new();
-    for ((address, limit), sum) in limits().into_iter().zip(sums) {
-        let excess = sum.saturating_sub(limit * 1_000);
-        over.extend((excess > 0).then(|| format!("{address} loads {excess} bytes over its limit")));
+    for (limit, sum) in limits().into_iter().zip(sums) {
+        let excess = sum.saturating_sub(limit.kilobytes(form) * 1_000);
+        over.extend((excess > 0).then(|| format!("{} loads {excess} bytes over its limit", limit.address)));
     }
     if over.is_empty() {
         return Ok(());
     }
     let sentence = over.join(", and ");
-    if form == BuildMode::Checked {
+    if form.is_strict() {
         return Err(format!(
             "{sentence}. Look for a new reference from that screen or the shell to another split point's code, to the catalogue \
              of scenes or to a table of functions: see \"Split points\" in docs/development/architecture.md."
@@ -103,17 +128,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn exceeding_a_download_size_limit_is_fatal_only_in_the_checked_build_mode() {
-        let full = Vec::from_iter(limits().iter().map(|(_, limit)| limit * 1_000));
-        assert_eq!(check(&full, BuildMode::Checked), Ok(()));
-        for (index, (address, _)) in limits().into_iter().enumerate() {
-            let mut over = full.clone();
-            over[index] += 1;
-            assert!(
-                check(&over, BuildMode::Checked)
-                    .is_err_and(|why| why.starts_with(&format!("{address} loads 1 bytes over")))
-            );
-            assert_eq!(check(&over, BuildMode::Release).and(check(&over, BuildMode::Optimised)), Ok(()));
+    fn exceeding_a_download_size_limit_is_fatal_only_in_the_builds_of_the_checks() {
+        assert_eq!(limits().len(), 5 + protocols::ids().count());
+        for form in [BuildMode::Checked, BuildMode::Ci] {
+            let full = Vec::from_iter(limits().iter().map(|limit| limit.kilobytes(form) * 1_000));
+            assert_eq!(check(&full, form), Ok(()));
+            for (index, Limit { address, .. }) in limits().into_iter().enumerate() {
+                let mut over = full.clone();
+                over[index] += 1;
+                let start = format!("{address} loads 1 bytes over");
+                assert!(check(&over, form).is_err_and(|why| why.starts_with(&start)));
+                assert_eq!(check(&over, BuildMode::Release).and(check(&over, BuildMode::Optimised)), Ok(()));
+            }
         }
     }
 }
