@@ -25,6 +25,7 @@ pub const ALL: &[Dial] = &[
     STALE_EXPIRY,
     REPLICA_DELAY,
     WORKLOAD,
+    LATE_YES,
 ];
 
 const LENGTH: Dial = Dial::nanos(
@@ -69,6 +70,13 @@ const STALE_EXPIRY: Dial = Dial::choice(
     "stale-expiry",
     say!("dial.protocol.stale-expiry"),
     say!("dial.protocol.stale-expiry.effect"),
+    OFF_OR_ON,
+    "off",
+);
+const LATE_YES: Dial = Dial::choice(
+    "late-yes",
+    say!("dial.protocol.late-yes"),
+    say!("dial.protocol.late-yes.effect"),
     OFF_OR_ON,
     "off",
 );
@@ -156,6 +164,11 @@ impl Dials<'_> {
     /// Returns whether the lease protocol's lock ends a lease when an older lease's timer expires, as in stored runs.
     pub(super) fn obeys_stale_expiry(self) -> bool {
         self.value(OWNER, &STALE_EXPIRY) != 0
+    }
+
+    /// Returns whether a participant of a commit may vote yes after it has been told to abort, as in stored runs.
+    pub(super) fn allows_late_yes(self) -> bool {
+        self.value(OWNER, &LATE_YES) != 0
     }
 
     /// Returns the extra delay of the quorum store's link from Alice to the third replica.

@@ -232,11 +232,12 @@ impl Member {
             }
             self.log.push(Logged { broadcast, received: cx.received(), is_delivered: false });
             let arrived = self.log.len() - 1;
-            let held = Vec::from_iter((0..arrived).filter(|index| !self.log[*index].is_delivered));
+            let delivered = self.order.len();
             self.deliver_ready(cx);
             if cx.is_explaining() {
-                let freed = held.iter().map(|index| &self.log[*index]).filter(|it| it.is_delivered);
-                let freed: RuleValue = freed.map(|it| it.broadcast.news.item().text).collect();
+                let freed = self.order[delivered..].iter().filter(|index| **index < arrived);
+                let freed: RuleValue =
+                    freed.map(|index| self.log[*index].broadcast.news.item().text).collect();
                 let has_ready = freed != RuleValue::List(Vec::new());
                 let reacts = self.log.len() > arrived + 1;
                 rule!(cx, "broadcast", ready = has_ready.then_some(freed), reacts);

@@ -49,6 +49,8 @@ pub struct Participant {
     recovers: bool,
     #[serde(skip)]
     acknowledges: bool,
+    #[serde(skip)]
+    refuses_after_abort: bool,
 }
 
 impl Participant {
@@ -74,6 +76,7 @@ impl Participant {
             has_unique_ballots: true,
             recovers: false,
             acknowledges: false,
+            refuses_after_abort: false,
         }
     }
 
@@ -103,6 +106,12 @@ impl Participant {
     #[must_use]
     pub fn with_acknowledgements(self, acknowledges: bool) -> Self {
         Self { acknowledges, ..self }
+    }
+
+    /// Sets whether the participant votes no if it has learned of an abort before *prepare* arrives.
+    #[must_use]
+    pub fn with_no_after_abort(self, refuses_after_abort: bool) -> Self {
+        Self { refuses_after_abort, ..self }
     }
 
     /// Returns the decision (`true` to commit, `false` to abort), or `None` if the participant is undecided.
@@ -210,17 +219,19 @@ impl Participant {
             rule!(cx, "repeat");
             return vote;
         }
-        self.notes.vote = Some(self.can);
-        rule!(cx, if self.can { "yes" } else { "no" });
+        let has_aborted = self.refuses_after_abort && self.notes.decided == Some(false);
+        let vote = self.can && !cx.guard("no-after-abort", has_aborted);
+        self.notes.vote = Some(vote);
+        rule!(cx, if vote { "yes" } else { "no" });
         if self.notes.decided.is_none() {
-            if self.can {
+            if vote {
                 rule!(cx, "doubt");
             } else {
                 rule!(cx, "abort");
                 self.decide(false);
             }
         }
-        self.can
+        vote
     }
 
     /// Returns the reply to a node that asks for the decision.

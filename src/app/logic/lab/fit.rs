@@ -13,7 +13,7 @@ use lightcone_engine::sim::{FaultKind, Position};
 pub(crate) use self::candidates::DAY;
 use self::trial::Bench;
 use super::{defence, protocol};
-use crate::logic::address::link::former_defaults::STALE_EXPIRY;
+use crate::logic::address::link::former_defaults::{LATE_YES, STALE_EXPIRY};
 use crate::logic::queries::subject::Subject;
 use crate::state::page::Dials;
 use crate::state::session::Change;
@@ -102,6 +102,7 @@ fn refitted(model: &mut Model, fault: &str, held: bool) -> Option<RunSpec> {
     defence::remove(&mut settings, fault);
     // The run changes anyway, so it no longer needs the bug with which it was stored.
     settings.dials.remove(STALE_EXPIRY);
+    settings.dials.remove(LATE_YES);
     let undefended = settings.clone();
     let original = start(model).settings().dials.clone();
     let is_of_fault = |name: &String| name.split('.').next() == Some(fault);

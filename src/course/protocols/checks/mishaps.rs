@@ -1,12 +1,12 @@
 //! Says why a message was not read in time, or why a node's timeout expired.
 
 use lightcone_engine::base::{EventId, MessageId, NodeId, TrueTime};
-use lightcone_engine::sim::{Outcome, SpanKind, Trace, defence_fates};
+use lightcone_engine::sim::{Act, EventKind, Outcome, SpanKind, Trace, defence_fates};
 use lightcone_faults::fates::{CUT, PARTITION};
 use lightcone_words::{fill, say, translated};
 
 use crate::scenes::Evidence;
-use crate::scenes::received::is_garbled;
+use crate::scenes::received::{input_of, is_garbled};
 
 /// Returns whether the receiver has decoded `message` before `event`, or at all if that is `None`.
 pub(super) fn is_read(trace: &Trace, message: MessageId, event: Option<EventId>) -> bool {
@@ -51,6 +51,18 @@ pub(super) fn stoppage(trace: &Trace, node: NodeId, from: TrueTime, to: TrueTime
     })
 }
 
+/// Returns whether the user fired the timer that is, or has caused, `event`.
+pub(super) fn is_forced(run: &Evidence<'_>, event: EventId) -> bool {
+    let (trace, node) = (run.trace(), run.trace().node(event));
+    let Some(timeout) = input_of(trace, event) else { return false };
+    // An earlier action has fired an earlier timer, or was cancelled by a crash.
+    let mut earlier = std::iter::successors(trace.previous(timeout), |it| trace.previous(*it));
+    let last = earlier.find(|it| matches!(trace.kind(*it), EventKind::Timer | EventKind::Crash));
+    let turns = last.map_or(0, |it| trace.turn_of(it))..trace.turn_of(timeout);
+    let mut actions = run.engine.tape().actions().iter();
+    actions.any(|it| it.act == Act::Timeout(node) && turns.contains(&it.after_turn))
+}
+
 /// Explains why `node` had not heard from `peer` by `event`. `is_relevant` selects the send events of the
 /// messages that it awaited, and of its requests for them.
 pub(super) fn silence(
@@ -75,9 +87,11 @@ pub(super) fn silence(
         }
     }
     let mut unread = unread.into_iter().flatten();
+    let is_early = trace.kind(event) == EventKind::Timer && is_forced(run, event);
     stoppage(trace, peer, now, now)
         .or_else(|| unread.clone().find_map(|message| loss(trace, message, now)))
         .or_else(|| stoppage(trace, peer, since, now))
         .or_else(|| stoppage(trace, node, since, now))
+        .or_else(|| is_early.then(|| translated!("mishap.forced").to_owned()))
         .or_else(|| Some(about(trace, unread.next()?, translated!("mishap.late"))))
 }

@@ -173,7 +173,10 @@ fn describe(handler: &mut Handler, text: &'static str) -> Result<(), String> {
             (line.text, line.kept, line.condition) = (value, value, other.condition);
         }
         "says" => line.sentence = Some(value),
-        "choice" if case.is_none() => line.choice = Some(value),
+        "choice" if case.is_some() && line.choice.is_none() => {
+            return Err(format!("write `choice {id}: TEXT` above this line"));
+        }
+        "choice" => line.choice = Some(value),
         "test" if line.condition.is_some() => line.condition = Some(Condition::paraphrased(value)),
         "only" => {
             let (dial, values) = value.split_once(" = ").ok_or("write `only ID: DIAL = VALUE | VALUE`")?;

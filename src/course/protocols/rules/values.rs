@@ -28,10 +28,19 @@ impl Values<'_> {
         show(value, self.trace)
     }
 
+    /// Formats a value for a sentence, in which the texts of a list are quoted and joined with "and".
+    fn in_prose(&self, value: &RuleValue) -> String {
+        let RuleValue::List(items) = value else { return self.show(value) };
+        let Some(RuleValue::Text(_)) = items.first() else { return self.show(value) };
+        let quoted = items.iter().take(MAX_ITEMS).map(|it| say!("rules.quoted", text = self.show(it)));
+        let more = (items.len() > MAX_ITEMS).then(|| say!("rules.more", n = items.len() - MAX_ITEMS));
+        crate::phrases::listed(&Vec::from_iter(quoted.chain(more)))
+    }
+
     /// Translates `english`, and fills its placeholders. Those without a value stay as they are.
     pub fn fill(&self, english: &str) -> String {
         let known = lightcone_words::placeholders(english)
-            .filter_map(|name| Some((name, self.show(self.get(name)?))));
+            .filter_map(|name| Some((name, self.in_prose(self.get(name)?))));
         let known = Vec::from_iter(known);
         lightcone_words::fill(
             translate(english),

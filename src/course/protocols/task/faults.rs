@@ -126,6 +126,8 @@ fn changed_setting(task: &ProtocolTask, run: &RunSpec) -> Option<String> {
         let value = after.dial(owner, dial);
         let mut offered = task.protocol.settings.iter().filter(|it| it.name == name);
         value == before.dial(owner, dial)
+            // Older work gets this dial when it is read.
+            || name == "protocol.late-yes"
             || task.unlocked.contains(&name) && offered.any(|it| it.choices.iter().any(|it| it.0 == value))
     };
     // The dials `protocol.*` are listed only where they are set.

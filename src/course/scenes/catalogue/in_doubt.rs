@@ -183,6 +183,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     let (overdue, is_unique) = (dials.get(OVERDUE), dials.get(BALLOTS));
     let recovers = dials.has_recovery();
     let resends = dials.resends_decision();
+    let refuses = recovers && doubt != Doubt::Settle && !dials.allows_late_yes();
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         if node == C {
             return Box::new(
@@ -201,7 +202,8 @@ fn stage(dials: Dials<'_>) -> Stage {
             Participant::new(C, others, node != PARTICIPANTS[2] || third, doubt, TIMEOUT)
                 .with_unique_ballots(is_unique)
                 .with_recovery(recovers)
-                .with_acknowledgements(resends),
+                .with_acknowledgements(resends)
+                .with_no_after_abort(refuses),
         )
     };
     let places = [(0.5, 0.12), (0.12, 0.8), (0.5, 0.88), (0.88, 0.8)].map(|(x, y)| Place::Fixed { x, y });

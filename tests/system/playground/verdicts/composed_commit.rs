@@ -35,9 +35,11 @@ fn coordinator_can_begin_again_only_without_its_disk() {
 fn forced_timeouts_abort_safely() {
     assert_eq!(
         ended("at 0.21 s timeout C").text(),
-        "The transaction aborts, because the coordinator timed out waiting for a vote: Coordinator's “prepare” to \
-         Vega was late."
+        "The transaction aborts, because the coordinator timed out waiting for a vote: the timeout was forced to \
+         expire."
     );
+    let late = ended("delay send \"can you?\" at C by 0.7 s").text();
+    assert!(late.ends_with("Coordinator's “prepare” to Vega was late."), "{late}");
     assert_eq!(ended("at 0.1 s timeout P2").text(), "The transaction aborts, because Lyra voted no.");
 }
 

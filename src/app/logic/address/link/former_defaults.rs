@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use lightcone_course::protocols;
 use lightcone_course::scenes::RunSpec;
-use lightcone_engine::sim::{Act, Link, Settings};
+use lightcone_engine::sim::{Act, EventKind, Link, Settings};
 use lightcone_faults::ids::{HOMOGENEOUS, TOPOLOGY, TRANSPORT_COST};
 
 use crate::logic::comparing::ComparedRunSource;
@@ -20,13 +20,17 @@ pub(crate) const MARK: &str = "defaults";
 const ROUTING: &str = "protocol.routing";
 /// The dial that gives a stored run the lock's former bug.
 pub(crate) const STALE_EXPIRY: &str = "protocol.stale-expiry";
+/// The dial that gives a stored run the former bug of two-phase commit's participants.
+pub(crate) const LATE_YES: &str = "protocol.late-yes";
+/// The turns after the last action in which a late *prepare* is looked for. The Lab's runs end far sooner.
+const COMMIT_TURNS: u64 = 500;
 
 /// The defaults that apply to the dials which a stored run omits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Defaults {
     Current,
-    /// Paxos proposers share ballot numbers, the lock obeys a stale expiry, and a program's messages are routed by
-    /// [`former_routing`].
+    /// Paxos proposers share ballot numbers, the lock obeys a stale expiry, a participant votes yes after an abort, and
+    /// a program's messages are routed by [`former_routing`].
     Former,
 }
 
@@ -36,7 +40,7 @@ impl Defaults {
         let (Self::Former, Some(name)) = (self, changed_dial(run)) else { return };
         let choice = match name {
             ROUTING => former_routing(run),
-            STALE_EXPIRY => "on",
+            STALE_EXPIRY | LATE_YES => "on",
             _ => "shared",
         };
         if let Ok(value) = run.find_dial(name).and_then(|(owner, dial)| dial.parse(owner, choice)) {
@@ -61,10 +65,25 @@ pub(crate) fn changed_dial(run: &RunSpec) -> Option<&'static str> {
         "in-doubt" if is("in-doubt.doubt", "settle") || !is("in-doubt.matter", "of-c") => {
             Some("in-doubt.ballots")
         }
+        "in-doubt" if is("protocol.recovery", "on") && has_late_prepare(run) => Some(LATE_YES),
         "ghost" if is("protocol.recovery", "on") && can_delay_lock(run) => Some(STALE_EXPIRY),
         "sandbox" if run.workload().is_none() && has_changing_links(run) => Some(ROUTING),
         _ => None,
     }
+}
+
+/// Returns whether a participant votes after a message has made it abort. The defaults agree until then.
+fn has_late_prepare(run: &RunSpec) -> bool {
+    let last = run.tape.actions().last().map_or(0, |action| action.after_turn);
+    let mut engine = run.start();
+    while engine.turns() < last.saturating_add(COMMIT_TURNS) && engine.step().is_ok() {}
+    let (trace, mut aborted) = (engine.trace(), Vec::new());
+    trace.events().any(|event| {
+        let (node, label) = (trace.node(event), trace.label_word(event));
+        let is_told = || trace.kind(trace.turn_first(trace.turn_of(event))) == EventKind::Receive;
+        aborted.extend((label == "stays" && is_told()).then_some(node));
+        trace.kind(event) == EventKind::Send && ["yes", "no"].contains(&label) && aborted.contains(&node)
+    })
 }
 
 /// Returns whether the lock, which is the first node, is ever paused or slowed. Only then can an expiry wait.

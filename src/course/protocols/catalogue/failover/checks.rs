@@ -1,7 +1,7 @@
 //! The properties of a primary and its standby.
 
 use lightcone_engine::base::{Duration, EventId, NodeId};
-use lightcone_engine::sim::{Act, EventKind, MessageState, NodeStatus, Note};
+use lightcone_engine::sim::{EventKind, MessageState, NodeStatus, Note};
 use lightcone_programs::pair::{IN_CHARGE, TAKES_OVER};
 use lightcone_programs::standby::CONFLICT;
 use lightcone_programs::standby::epochs::{REJECTED, STORED};
@@ -80,25 +80,10 @@ pub(super) fn takeover_on_resuming(run: &Evidence<'_>) -> Option<Values> {
         |resume| resume < timeout && trace.node(resume) == later.node && trace.at(resume) == later.from;
     let has_resumed =
         trace.events().any(|event| trace.kind(event) == EventKind::Resume && is_just_before(event));
-    if !has_resumed || trace.kind(timeout) != EventKind::Timer || is_forced(run, later.began?) {
+    if !has_resumed || trace.kind(timeout) != EventKind::Timer || mishaps::is_forced(run, later.began?) {
         return None;
     }
     Some(vec![("standby", name_at(run, timeout)), ("primary", trace.shown_name(earlier.node).to_owned())])
-}
-
-/// Returns whether the user fired the timer that caused `takeover`.
-fn is_forced(run: &Evidence<'_>, takeover: EventId) -> bool {
-    let (trace, node) = (run.trace(), run.trace().node(takeover));
-    let Some(timeout) = input_of(trace, takeover) else { return false };
-    // An earlier action has fired an earlier timer, or was cancelled by a crash.
-    let mut earlier = std::iter::successors(trace.previous(timeout), |it| trace.previous(*it));
-    let last = earlier.find(|it| matches!(trace.kind(*it), EventKind::Timer | EventKind::Crash));
-    let turns = last.map_or(0, |it| trace.turn_of(it))..trace.turn_of(timeout);
-    run.engine
-        .tape()
-        .actions()
-        .iter()
-        .any(|it| it.act == Act::Timeout(node) && turns.contains(&it.after_turn))
 }
 
 /// Returns whether the server began `takeover` as it restarted, which means that it found no epoch on its disk.
@@ -115,7 +100,7 @@ fn is_last_takeover_on_restart(run: &Evidence<'_>) -> bool {
 }
 
 fn is_last_takeover_forced(run: &Evidence<'_>) -> bool {
-    events(run, EventKind::Decide, TAKES_OVER).next_back().is_some_and(|it| is_forced(run, it))
+    events(run, EventKind::Decide, TAKES_OVER).next_back().is_some_and(|it| mishaps::is_forced(run, it))
 }
 
 /// Names the `standby` that became a second primary, and the `cause` of its timeout.
@@ -132,8 +117,8 @@ fn false_alarm(run: &Evidence<'_>) -> Option<Values> {
     };
     let is_of_tenure = |sent| Some(sent) > earlier.began && sent < timeout && is_heartbeat(sent);
     let was_stopped = mishaps::stoppage(trace, earlier.node, earlier.from, later.from).is_some();
-    let cause = if is_forced(run, takeover) {
-        translated!("cause.failover.forced").to_owned()
+    let cause = if mishaps::is_forced(run, takeover) {
+        translated!("mishap.forced").to_owned()
     } else if !was_stopped && !events(run, EventKind::Send, "beat").any(is_of_tenure) {
         say!("cause.failover.no-heartbeat", primary)
     } else if let Some(silence) = mishaps::silence(run, takeover, [later.node, earlier.node], &is_heartbeat) {
