@@ -29,7 +29,7 @@ pageTest("the address carries the run, step, view and title to a second tab and 
   assert.ok((await other.title()).startsWith(TITLE));
   assert.equal((await share(other)).hash, shared.hash);
   await button(other, "Reset").click();
-  await eventually.match(() => fragment(other), /^#home\/two-phase-commit\/view=map\/title=/);
+  await eventually.match(() => fragment(other), /^#home\/two-phase-commit\/view=map$/);
 
   await page.reload();
   await started(page);

@@ -186,6 +186,12 @@ impl Line {
         self.kept.split(':').next().unwrap_or_default()
     }
 
+    /// Returns the words of the test of an `if` or `elif`.
+    pub fn test(&self) -> Option<&'static str> {
+        let (_, test) = self.head().split_once(' ')?;
+        matches!(self.kind, LineKind::If | LineKind::Elif).then_some(test)
+    }
+
     /// Returns what the line does, without its keyword and test.
     pub fn action(&self) -> &'static str {
         match self.kind {
@@ -204,7 +210,8 @@ impl Line {
         self.action().ends_with("return")
     }
 
-    const fn level(&self) -> usize {
+    /// Returns the level of indentation within the handler, with the procedures that it calls.
+    pub const fn level(&self) -> usize {
         self.depth + self.call_depth
     }
 

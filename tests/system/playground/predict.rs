@@ -433,3 +433,27 @@ fn an_address_and_a_reload_return_to_the_open_question_but_keep_no_answer() {
         }
     }
 }
+
+#[test]
+fn a_mistake_names_the_earlier_line_that_changed_the_tested_variable() {
+    let mut model = visit("#home/raft/scenario=leader-crashes/predict");
+    assert!(to_question(&mut model, &Msg::Step));
+    let choices = predict::prompt(&model).expect("a question").choices;
+    predict::answer(&mut model, choices.iter().position(|it| it.contains("voted for another")));
+    let text = predict::outcome(&model).expect("an answer").text;
+    assert!(
+        text.ends_with("votedFor = none. Before that, “msgTerm > term” led to “votedFor ← none”."),
+        "{text}"
+    );
+}
+
+#[test]
+fn an_address_without_predict_opens_as_in_a_new_tab() {
+    for fragment in ["#home/raft/scenario=without-own-term", "#home/raft/healthy"] {
+        let (mut model, fresh) = (visit("#home/raft/scenario=leader-crashes/predict"), visit(fragment));
+        model.dispatch(Msg::Guide(LessonMsg::Calm(true)));
+        open(&mut model, fragment);
+        assert_eq!(place(&model), place(&fresh), "{fragment}");
+        assert_eq!(screen::caption(&model).text, screen::caption(&fresh).text);
+    }
+}

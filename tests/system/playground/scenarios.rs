@@ -1,6 +1,6 @@
 //! Tests the protocols' scenarios, and the headlines that report what a protocol has done.
 
-use lightcone_app::lab::{actions, protocol, scenario, undo};
+use lightcone_app::lab::{actions, address, protocol, scenario, undo};
 use lightcone_app::{Model, Msg, restore, save, screen};
 use lightcone_course::protocols;
 use lightcone_course::scenes::Verdict;
@@ -171,4 +171,17 @@ fn resumed_lease_holder_lowers_the_counter_unless_its_token_is_refused() {
     set(&mut model, "ghost.remedy", fencing);
     model.dispatch(Msg::ToEnd);
     assert!(headline(&model).starts_with("Fencing worked: Storage refused the old token 3"));
+}
+
+#[test]
+fn title_goes_with_its_run_and_undo_restores_it() {
+    let changes: [fn(&mut Model); 2] =
+        [|model| model.dispatch(Msg::Reset), |model| scenario::choose(model, "ask-a-peer").unwrap()];
+    for change in changes {
+        let mut model = super::addresses::visit("#home/two-phase-commit/scenario=abort-alone/title=Why");
+        change(&mut model);
+        assert_eq!(address::title(&model), "");
+        undo::undo(&mut model);
+        assert_eq!((address::title(&model), scenario::active(&model).unwrap().id), ("Why", "abort-alone"));
+    }
 }

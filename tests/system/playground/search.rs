@@ -58,7 +58,7 @@ fn found_run_is_one_undo_step_and_opens_at_its_failure_with_a_comparison() {
     assert_eq!(
         find(&mut model, Some("paxos-agreement"), 400),
         "Found a small run that violates Agreement by adding one fault. With the struck rule restored, the same \
-         actions do not break it. Your own faults and deliveries by hand were left out."
+         actions do not break it. The starting run's faults and deliveries by hand were left out."
     );
     assert_eq!(request::report(&model).expect("a report").actions.len(), 1);
     assert!(protocol::is_at_verdict(&model) && protocol::properties(&model)[0].is_violated());

@@ -143,6 +143,10 @@ pub(crate) fn show_panels(model: &mut Model, route: &ProtocolRoute) {
 }
 
 fn open_run(model: &mut Model, route: &ProtocolRoute) -> Result<(), OpenError> {
+    // A question would stop the run short of the address's step.
+    if route.link().is_none() {
+        model.page.set(Panel::Predict, false);
+    }
     match &route.run {
         Some(ProtocolRun::Link(link)) => open_link(model, format!("#{link}"), route.time)?,
         Some(ProtocolRun::Scenario(id)) => {

@@ -225,6 +225,9 @@ fn introduce(change: &Effect, fault: &str) -> String {
 fn story_of<'a>(model: &'a Model, fault: &'static str) -> Story<'a> {
     let hidden = hidden_labels(model);
     let mut story = Story::of(model.engine(), fault, hidden);
+    if protocol::hold::is_held(model) {
+        story.omit_pending_delays(hidden);
+    }
     if let Some((protocol, comparison)) = protocol::current(model).zip(Comparison::of(model, fault)) {
         if let Some(property) = comparison.caused_failure() {
             story.focus(property, protocol.needed_messages(property.id), hidden);

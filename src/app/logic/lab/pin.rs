@@ -3,6 +3,7 @@
 //! The pinned run is a compared run, so it is part of the view and of links. Unlike the others, it is shown whole,
 //! and has a [`Model`] of its own, which gives it its own dots, bands and verdict.
 
+mod call;
 mod difference;
 mod names;
 mod side;

@@ -71,7 +71,11 @@ pub(super) fn replace_run(model: &mut Model, run: &RunSpec, status: String) {
 /// Replaces the run with that of `scenario`, as one undo step. Plays it up to its first key event, or to the
 /// end if it has none.
 pub(crate) fn play(model: &mut Model, scenario: &Scenario) {
-    replace_run(model, &scenario.run, say!("scenario.opened", name = translate(scenario.heading.name)));
+    model.change_run(ChangeKind::Restart, |model| {
+        // The title is about the run that is replaced.
+        model.page.title.clear();
+        replace_run(model, &scenario.run, say!("scenario.opened", name = translate(scenario.heading.name)));
+    });
     match key_turns(model).first() {
         // The pinned run is shown whole, and so is the run that it is compared with.
         _ if model.pinned().is_some() && !super::rules::predict::is_on(model) => {

@@ -37,6 +37,7 @@ fn limit_is_the_one_that_the_run_shows() {
         ("failover", "secure", 3, "A resent message came too late."),
         ("failover", "reliable", 1, "A resent message came too late."),
         ("checkout", "reliable", 1, "A resent message arrived twice."),
+        ("quorum-store", "reliable", 1, "The run ended before any resend arrived."),
         ("snapshot", "secure", 1, "The tag itself resends nothing."),
         ("request-retry", "homogeneous", 1, "It cannot speed up a slow node."),
     ] {

@@ -1,10 +1,10 @@
 //! Tests the first difference between a pinned run and the current one, and the sentence about it.
 
 use expect_test::expect;
-use lightcone_app::lab::fit;
 use lightcone_app::lab::protocol::edits::{self, Edit};
+use lightcone_app::lab::{defence, fit, safeguards};
 use lightcone_app::{Model, Msg, NetworkMsg};
-use lightcone_engine::base::Duration;
+use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Act, MessageRef};
 
 use super::{drawings, pin, scenarios, settle, summary, visit};
@@ -143,4 +143,51 @@ fn altered_and_intercepted_messages_are_named() {
 fn command_is_described_by_its_effect() {
     let said = sentence(&scenarios("paxos", "bo-adopts-rome", "duel"));
     assert!(said.contains("Ann becomes hasty"), "{said}");
+}
+
+/// Turns one switch off, pins the run, chooses the defence with this dial value, and returns the sentence.
+fn defended(id: &str, assumption: &str, value: i64) -> String {
+    let mut model = visit(&format!("#home/{id}"));
+    fit::flip(&mut model, assumption, false);
+    pin(&mut model);
+    defence::choose(&mut model, assumption, value);
+    settle(&mut model);
+    sentence(&model)
+}
+
+#[test]
+fn attacked_or_unreadable_message_is_described_as_it_arrived() {
+    let sentences = [
+        defended("paxos", "secure", 1),
+        defended("two-phase-commit", "secure", 1),
+        defended("two-phase-commit", "secure", 3),
+        defended("request-retry", "secure", 2),
+        defended("failover", "homogeneous", 1),
+    ];
+    expect![[r#"
+        800 ms: Bo receives “Promise 2 (1, Rome)” from Vega above, but it is lost below.
+        440 ms: Lyra receives “commit” from Coordinator above, but it is lost below.
+        440 ms: Lyra receives “commit” from Coordinator above, but 200 ms later below.
+        1.37 s: Vega receives “burn 1” from attacker above, but it is lost below.
+        310 ms: File receives “write, epoch 1” from Server A again above, but not below."#]]
+    .assert_eq(&sentences.join("\n"));
+}
+
+#[test]
+fn difference_may_lie_only_in_the_state() {
+    let mut model = visit("#home/ntp/scenario=slow-reply");
+    pin(&mut model);
+    safeguards::flip(&mut model, "fastest");
+    settle(&mut model);
+    expect!["No dot differs between the two runs."].assert_eq(&sentence(&model));
+}
+
+#[test]
+fn message_is_not_called_late_in_a_run_that_has_ended() {
+    let mut model = visit("#home/ntp");
+    pin(&mut model);
+    model.dispatch(Msg::Act(Act::Crash(NodeId(1))));
+    settle(&mut model);
+    model.dispatch(Msg::ToEnd);
+    expect!["2.7 s: Server crashes and loses its memory below, but not above."].assert_eq(&sentence(&model));
 }

@@ -10,6 +10,9 @@ use lightcone_faults::{fates, ids};
 /// The shortest delay that counts. Even the fast links and processors of a mixed network take some time.
 pub(super) const MIN_DELAY: Duration = Duration::micros(100);
 
+/// The effect of delivering a message before it is due. Its size is the time saved.
+const DELIVERED_EARLY: &str = "delivered early";
+
 /// A way in which a fault affects a message, from most to least serious.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Harm {
@@ -29,15 +32,20 @@ pub(crate) struct Impact<'a> {
     pub harm: Harm,
     /// The trace's name for the cause, such as `stale address`.
     pub effect: &'a str,
-    /// The total delay that the fault added to the message.
+    /// The total delay that the fault added to the message, less the time that an early delivery saved.
     pub delay: Duration,
 }
 
 /// Returns the messages that `fault` has affected, in the order in which they were sent.
 pub(crate) fn impacts<'a>(trace: &'a Trace, fault: &str) -> Vec<Impact<'a>> {
-    let mut all = BTreeMap::new();
+    let mut all = BTreeMap::<MessageId, Impact<'_>>::new();
     for mut entry in trace.fates() {
         entry.size = entry.size.saturating_sub(time_paused(trace, &entry).0);
+        if (entry.effect, entry.copy) == (DELIVERED_EARLY, 0)
+            && let Some(impact) = all.get_mut(&entry.message)
+        {
+            impact.delay = Duration(impact.delay.0.saturating_sub(entry.size));
+        }
         let Some(harm) = harm(trace, &entry, fault) else { continue };
         let new = Impact { message: entry.message, harm, effect: entry.effect, delay: Duration::ZERO };
         let impact = all.entry(entry.message).or_insert(new);
@@ -48,7 +56,11 @@ pub(crate) fn impacts<'a>(trace: &'a Trace, fault: &str) -> Vec<Impact<'a>> {
             impact.delay = Duration(impact.delay.0.saturating_add(entry.size));
         }
     }
-    all.into_values().collect()
+    // Only the delay of the original is counted.
+    let has_copies = |it: &Impact<'_>| trace.fate(it.message).iter().any(|entry| entry.copy > 0);
+    all.into_values()
+        .filter(|it| it.harm < Harm::Queued || it.delay > Duration::ZERO || has_copies(it))
+        .collect()
 }
 
 /// Returns how much of a message's wait at its receiver was due to a pause. The engine attributes the whole wait

@@ -45,6 +45,13 @@ impl<'a> Story<'a> {
         }
     }
 
+    /// Omits the delays of the messages in flight, whose arrival the user may still choose.
+    pub(super) fn omit_pending_delays(&mut self, hidden: &[String]) {
+        let trace = self.engine.trace();
+        self.impacts.retain(|it| it.harm < Harm::Queued || trace.first_arrival(it.message).is_some());
+        self.first = impact::first(trace, hidden, &self.impacts);
+    }
+
     /// Makes the story say how many of its messages are hidden. `is_drawn` accepts the events of the others.
     pub(super) fn count_hidden(&mut self, is_drawn: &dyn Fn(EventId) -> bool) {
         let charged = self.charges().into_keys().filter_map(|it| self.engine.trace().sent(it));

@@ -57,7 +57,9 @@ pub(super) fn of(
     is_drawing: bool,
     aim: Option<&Aim>,
 ) -> Vec<Candidate> {
-    let Some(entry) = lightcone_faults::find(fault).filter(|_| base.messages() > 0) else {
+    // A rate of loss needs no messages to be scaled to, so it also suits an empty run.
+    let is_scalable = base.messages() > 0 || fault == ids::RELIABLE && aim.is_some();
+    let Some(entry) = lightcone_faults::find(fault).filter(|_| is_scalable) else {
         return Vec::new();
     };
     let span = span(base).0.min(DAY.unsigned_abs()) as i64;

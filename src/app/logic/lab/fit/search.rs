@@ -49,7 +49,7 @@ struct Score {
     consequence: Consequence,
 }
 
-/// Returns the dials under which the bench's fault shows best in `run`. They are empty if none has any effect.
+/// Returns the dials under which the bench's fault shows best in `run`. They are empty if none affects its messages.
 pub(crate) fn fit(bench: &Bench<'_>, run: &RunSpec) -> Dials {
     let mut chosen = Dials::new();
     let Some(base) = bench.run(run, true, &chosen) else { return chosen };
@@ -72,6 +72,10 @@ pub(crate) fn fit(bench: &Bench<'_>, run: &RunSpec) -> Dials {
     let is_kept = is_drawing && ![ids::BANDWIDTH, ids::ADMINISTRATOR].contains(&bench.fault);
     let mut best = if is_kept || is_tuned && bench.protocol.is_none() { score_of(&chosen) } else { None };
     for candidate in candidates::of(bench.fault, &base.trace, bench.hidden(), is_drawing, bench.aim()) {
+        // An empty run has nothing to score yet.
+        if base.trace.messages() == 0 {
+            return candidate.dials;
+        }
         if best >= Some(if candidate.is_fallback { good } else { ideal }) {
             break;
         }

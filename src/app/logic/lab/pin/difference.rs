@@ -7,7 +7,8 @@ use lightcone_analysis::dots::{INSTANT, is_same_instant};
 use lightcone_analysis::{Comparison, Divergence, Standing};
 use lightcone_diagram::words::without_margin;
 use lightcone_engine::base::{EventId, MessageId, TrueTime};
-use lightcone_engine::sim::MessageState;
+use lightcone_engine::sim::{MessageState, Outcome};
+use lightcone_faults::fates;
 use lightcone_words::say;
 
 use super::side::{Side, contrast};
@@ -85,7 +86,7 @@ impl Runs<'_> {
         standing.counterpart()
     }
 
-    /// Returns whether `event` is visible, and lacks a counterpart that did and tested the same.
+    /// Returns whether `event` is visible, and lacks a counterpart whose step is the same.
     fn differs(&self, run: usize, event: EventId, standing: Standing) -> bool {
         if self.sides[run].dots.index(event).is_none() {
             return false;
@@ -119,35 +120,55 @@ impl Runs<'_> {
         let (node, what, at) = (side.node(event), side.describe(event), side.trace.at(event));
         let message = self.same_message(run, event);
 
-        let mut happens_at_another_time = false;
-        for there in other.trace.events() {
-            if other.trace.kind(there) != side.trace.kind(event) || other.node(there) != node {
-                continue;
-            }
-            let (then, is_alike) = (other.trace.at(there), other.describe(there) == what);
-            happens_at_another_time |= is_alike && !is_same_instant(then, at);
+        let is_alike = |there: &EventId| {
+            other.trace.kind(*there) == side.trace.kind(event)
+                && other.node(*there) == node
+                && other.describe(*there) == what
+        };
+        let trace = other.trace;
+        let at_other_times = || trace.events().filter(|it| !is_same_instant(trace.at(*it), at));
+        let arrivals = side.received(event).map(|it| side.trace.arrivals(it)).unwrap_or_default();
+        let earlier_copies = arrivals.iter().position(|it| *it == event).unwrap_or(0);
+        let moved = at_other_times().find(|there| match message {
             // A retry can have the same label, so a late arrival must be that of the same message.
-            let is_moved =
-                if message.is_some() { other.received(there) == message } else { is_alike && then > at };
-            if is_moved && self.counterpart(1 - run, there).is_none() {
-                let (run, other) = (side.name, other.name);
-                // It can be earlier only if the other run hides it.
-                return if then < at {
-                    say!("pin.earlier", node, what, run, by = at.since(then), other)
-                } else {
-                    say!("pin.later", node, what, run, by = then.since(at), other)
-                };
+            Some(message) => {
+                other.received(*there) == Some(message)
+                    && other.trace.arrivals(message).get(earlier_copies) == Some(there)
             }
+            None => {
+                other.trace.at(*there) > at && self.counterpart(1 - run, *there).is_none() && is_alike(there)
+            }
+        });
+        if let Some(there) = moved {
+            let (then, instead) = (other.trace.at(there), other.describe(there));
+            let (run, other) = (side.name, other.name);
+            // It can be earlier only if the other run hides it.
+            return if then < at {
+                say!("pin.earlier", node, what, run, by = at.since(then), other)
+            } else if instead == what {
+                say!("pin.later", node, what, run, by = then.since(at), other)
+            } else {
+                say!("pin.other-later", node, what, run, instead, by = then.since(at), other)
+            };
         }
         let (state, is_over) = (message.map(|it| other.trace.state(it)), protocol::is_at_end(other.model));
+        let has_ended = is_over && protocol::end(other.model).is_some_and(|end| end + INSTANT <= at);
+        let fate = message.map(|it| other.trace.fate(it)).unwrap_or_default();
+        let loss = fate.iter().rfind(|it| it.outcome == Outcome::Lost).map(|it| it.effect);
+        let happens_at_another_time = at_other_times().any(|it| is_alike(&it));
         let (run, other) = (side.name, other.name);
         match state {
-            Some(MessageState::Lost) => say!("pin.lost-there", node, what, run, other),
+            Some(MessageState::Lost) => match loss {
+                Some(fates::BAD_TAG) => say!("pin.bad-tag", node, what, run, other),
+                Some(fates::REPLAY_REJECTED) => say!("pin.replay-rejected", node, what, run, other),
+                _ => say!("pin.lost-there", node, what, run, other),
+            },
+            _ if has_ended => say!("pin.after-end", node, what, run, other),
             Some(MessageState::InFlight) => say!("pin.in-flight", node, what, run, other),
-            Some(MessageState::Arrived) => say!("pin.again", node, what, run, other),
-            None if happens_at_another_time => say!("pin.only-then", node, what, run, other),
-            None if is_over => say!("pin.only", node, what, run, other),
-            None => say!("pin.only-so-far", node, what, run, other),
+            Some(MessageState::Arrived) if earlier_copies > 0 => say!("pin.again", node, what, run, other),
+            _ if happens_at_another_time => say!("pin.only-then", node, what, run, other),
+            _ if is_over => say!("pin.only", node, what, run, other),
+            _ => say!("pin.only-so-far", node, what, run, other),
         }
     }
 

@@ -1,17 +1,18 @@
-//! One of the two stacked runs: what its steps did and tested, as its diagram and its rule panel show them.
+//! One of the two stacked runs: what its events did, as its diagram shows them.
 
 use std::sync::Arc;
 
 use lightcone_analysis::dots::Dots;
-use lightcone_course::protocols::rules::Path;
-use lightcone_diagram::words::{carried, what_happened};
+use lightcone_diagram::words::{altered, carried, what_happened};
 use lightcone_engine::base::{EventId, MessageId};
-use lightcone_engine::sim::{EventKind, HandlerRecord, Trace};
+use lightcone_engine::sim::{EventKind, Trace};
+use lightcone_faults::fates;
 use lightcone_words::say;
 
+use super::call::{self, Call};
 use crate::Model;
 use crate::logic::lab::dots;
-use crate::logic::lab::rules::{self, Outcome, Replay, ShownLine};
+use crate::logic::lab::rules::{self, Replay};
 
 /// One of the two runs, as far as it is displayed.
 pub(super) struct Side<'a> {
@@ -42,9 +43,16 @@ impl<'a> Side<'a> {
         let Some(message) = trace.message(event) else { return what_happened(trace, event) };
         let label = carried(self.model.engine(), message);
         let [from, to] = [trace.sender(message), trace.receiver(message)].map(|it| trace.shown_name(it));
+        let arrival = (fates::GARBLED, trace.received_copy(event));
         match trace.kind(event) {
-            EventKind::Send if !label.is_empty() => say!("pin.sends", label, to),
-            EventKind::Receive if !label.is_empty() => say!("pin.receives", label, from),
+            _ if label.is_empty() => what_happened(trace, event),
+            EventKind::Send => say!("pin.sends", label, to),
+            EventKind::Receive if trace.fate(message).iter().any(|it| (it.effect, it.copy) == arrival) => {
+                say!("pin.cannot-decode", label, from)
+            }
+            EventKind::Receive => {
+                say!("pin.receives", label = altered(self.model.engine(), event).unwrap_or(label), from)
+            }
             _ => what_happened(trace, event),
         }
     }
@@ -60,20 +68,12 @@ impl<'a> Side<'a> {
         self.trace.received_payload(event).filter(|received| *received != sent)
     }
 
-    fn call(&self, event: EventId) -> Option<&HandlerRecord> {
-        let replay = self.replay.as_ref()?;
-        replay.calls.get(replay.call_of(event)?)
-    }
-
-    /// Returns the pseudocode that the rule panel shows for `call`, with the outcome of each line.
-    fn lines(&self, call: &HandlerRecord) -> Vec<ShownLine> {
-        let Some(replay) = &self.replay else { return Vec::new() };
-        let Some(role) = replay.rules.role_of(self.trace.name(call.node)) else { return Vec::new() };
-        Path::all(role, call, self.trace, &replay.run).first().map_or_else(Vec::new, Path::lines)
+    fn call(&self, event: EventId) -> Option<Call<'_>> {
+        Call::of(self.replay.as_deref()?, event, self.name)
     }
 }
 
-/// Says how two events of one node at the same time differ, or returns `None` if they did and tested the same.
+/// Says how two events of one node at the same time differ, or returns `None` if their steps are the same.
 ///
 /// Messages are compared by their labels, because a payload can hold bookkeeping that no picture shows, such as a
 /// channel's sequence numbers.
@@ -82,45 +82,10 @@ pub(super) fn contrast([upper, lower]: &[Side<'_>; 2], [above, below]: [EventId;
     if what != other {
         return Some(say!("pin.other-event", node, above = what, below = other));
     }
-    let how = match (upper.altered(above), lower.altered(below)) {
-        (Some(_), None) => say!("pin.altered", run = upper.name),
-        (None, Some(_)) => say!("pin.altered", run = lower.name),
-        (one, other) if one != other => say!("pin.other-content").to_owned(),
-        _ => contrast_rules((upper, upper.call(above)?), (lower, lower.call(below)?))?,
+    let how = if upper.altered(above) == lower.altered(below) {
+        call::contrast(&[upper.call(above)?, lower.call(below)?])?
+    } else {
+        say!("pin.other-content").to_owned()
     };
     Some(say!("pin.in-both", node, what, how))
-}
-
-/// Describes the first line of pseudocode at which two calls differ, if any. A handler also records values that
-/// its path never tests, and these do not count.
-fn contrast_rules(
-    (upper, pinned): (&Side<'_>, &HandlerRecord),
-    (lower, current): (&Side<'_>, &HandlerRecord),
-) -> Option<String> {
-    // Equal records give equal lines, and are much faster to compare.
-    let [one, other] = [pinned, current].map(|call| call.rules.iter().map(|rule| (&rule.id, &rule.values)));
-    if one.eq(other) {
-        return None;
-    }
-    let (pinned, current) = (upper.lines(pinned), lower.lines(current));
-    for (one, other) in pinned.iter().zip(&current) {
-        let test = one.line.head().trim_prefix("el").trim_prefix("if ");
-        let is_same_line = std::ptr::eq(one.line.text, other.line.text);
-        match ((one.outcome, &one.test), (other.outcome, &other.test)) {
-            _ if !is_same_line => {}
-            (above, below) if above == below => continue,
-            ((Outcome::Taken, _), (Outcome::Failed, _)) => {
-                return Some(say!("pin.other-result", test, run = upper.name));
-            }
-            ((Outcome::Failed, _), (Outcome::Taken, _)) => {
-                return Some(say!("pin.other-result", test, run = lower.name));
-            }
-            ((_, Some(above)), (_, Some(below))) => {
-                return Some(say!("pin.other-values", above, below));
-            }
-            _ => {}
-        }
-        return Some(say!("pin.other-rule").to_owned());
-    }
-    if pinned.len() == current.len() { None } else { Some(say!("pin.other-rule").to_owned()) }
 }

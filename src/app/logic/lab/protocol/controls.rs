@@ -64,7 +64,10 @@ pub(crate) fn intercept(model: &mut Model, msg: Msg) -> Option<Msg> {
         }
         Msg::Act(act) if is_timed(&act) => acting::apply(model, &[act]),
         Msg::Reset => {
-            model.change_run(ChangeKind::Restart, reset);
+            model.change_run(ChangeKind::Restart, |model| {
+                model.page.title.clear();
+                reset(model);
+            });
             predict::restart(model);
         }
         other => return Some(other),

@@ -5,7 +5,7 @@
 
 use lightcone_diagram::words::{carried, without_margin};
 use lightcone_engine::base::{Duration, NodeId};
-use lightcone_engine::sim::{Act, MessageRef};
+use lightcone_engine::sim::{Act, InFlight, MessageRef};
 use lightcone_words::say;
 
 use super::{current, whole_trace};
@@ -15,6 +15,27 @@ use crate::{Model, message_named};
 
 /// Describes `act`, which has just been applied.
 pub(super) fn action(model: &Model, act: &Act) -> String {
+    let done = describe(model, act);
+    let is_spared = |it: &InFlight| it.is_last_hop && it.held_by.is_none() && separates(act, it.name);
+    if model.engine().in_flight().iter().any(is_spared) {
+        format!("{done} {}", say!("did.spared"))
+    } else {
+        done
+    }
+}
+
+/// Returns whether `act` blocks the way from the sender of `message` to its receiver.
+fn separates(act: &Act, message: MessageRef) -> bool {
+    let blocks = |sender: NodeId, receiver: NodeId| match act {
+        Act::Partition { group, .. } => group.contains(&sender) && !group.contains(&receiver),
+        Act::Cut { from, to, .. } => (*from, *to) == (sender, receiver),
+        _ => false,
+    };
+    let is_mutual = matches!(act, Act::Partition { one_way: false, .. } | Act::Cut { one_way: false, .. });
+    blocks(message.from, message.to) || is_mutual && blocks(message.to, message.from)
+}
+
+fn describe(model: &Model, act: &Act) -> String {
     let now = model.engine().now();
     let at = without_margin(now);
     let name = |node: &NodeId| model.shown_name(*node);

@@ -46,18 +46,18 @@ impl Replay {
     }
 
     fn choices(&self, path: &Path<'_>, lines: &[ShownLine], answer: usize, is_idle: bool) -> Vec<Choice> {
-        let mut choices = Vec::new();
-        for (index, line) in path.handler.lines.iter().enumerate() {
-            let is_right = index == answer;
+        let (mut choices, right) = (Vec::<Choice>::new(), lines[answer].line.choice);
+        for (index, ShownLine { line, .. }) in lines.iter().enumerate() {
             if let Some(text) = line.choice
-                && (is_right
-                    || line.is_possible(&self.run) == Ok(true) && !lines[index].line.is_never_taken())
+                && (index == answer || line.is_possible(&self.run) == Ok(true) && !line.is_never_taken())
             {
+                let (is_right, text) = (line.choice == right, translate(text));
                 if !is_right && path.is_also_right(lines, answer, index, is_idle) {
                     return Vec::new();
                 }
-                let deciding_line = path.deciding_line(lines, index);
-                choices.push(Choice { text: translate(text), is_right, deciding_line });
+                // A strike can make two branches do the same. They share the later one's place, whichever is taken.
+                choices.retain(|it| it.text != text);
+                choices.push(Choice { text, is_right, deciding_line: path.deciding_line(lines, index) });
             }
         }
         choices

@@ -7,7 +7,7 @@ pub(in crate::logic::lab) mod questions;
 
 use std::sync::Arc;
 
-use lightcone_course::protocols::rules::{self, Line, LineKind, ShownLine};
+use lightcone_course::protocols::rules::{self, Line, ShownLine};
 use lightcone_engine::base::{EventId, TrueTime};
 use lightcone_engine::sim::EventKind;
 use lightcone_words::say;
@@ -216,7 +216,11 @@ pub fn outcome(model: &Model) -> Option<Outcome> {
         None => (None, say!("predict.answer", answer)),
         Some(chosen) if chosen.is_right => (None, say!("predict.right", answer)),
         Some(chosen) => {
-            (Some(chosen.deciding_line), refutation(chosen.text, step.lines.get(chosen.deciding_line)?))
+            let (earlier, [deciding, ..]) = step.lines.split_at_checked(chosen.deciding_line)? else {
+                return None;
+            };
+            let sentences = [Some(refutation(chosen.text, deciding)), earlier_change(earlier, deciding)];
+            (Some(chosen.deciding_line), Vec::from_iter(sentences.into_iter().flatten()).join(" "))
         }
     };
     Some(Outcome { event, is_right: chosen.map(|it| it.is_right), marked_line, text })
@@ -224,11 +228,7 @@ pub fn outcome(model: &Model) -> Option<Outcome> {
 
 /// Says why the node did not take the branch `choice`, which the line `deciding` ruled out.
 fn refutation(choice: &str, deciding: &ShownLine) -> String {
-    let (LineKind::If | LineKind::Elif, Some((_, test))) =
-        (deciding.line.kind, deciding.line.head().split_once(' '))
-    else {
-        return say!("predict.wrong", choice);
-    };
+    let Some(test) = deciding.line.test() else { return say!("predict.wrong", choice) };
     let reason = match deciding.outcome {
         rules::Outcome::Taken => say!("predict.test-true", test),
         rules::Outcome::Failed | rules::Outcome::Skipped => say!("predict.test-false", test),
@@ -237,4 +237,22 @@ fn refutation(choice: &str, deciding: &ShownLine) -> String {
         Some(values) => say!("predict.wrong-with-values", choice, reason, values),
         None => say!("predict.wrong-because", choice, reason),
     }
+}
+
+/// Names the branch among the `earlier` lines that has assigned to a variable which `deciding` tests, if any. The
+/// question showed the variable's former value.
+fn earlier_change(earlier: &[ShownLine], deciding: &ShownLine) -> Option<String> {
+    let is_tested = |statement: &&str| {
+        let (name, test) =
+            (statement.split_once(" ← ").map(|it| it.0), deciding.line.test().unwrap_or_default());
+        test.split(' ').any(|word| Some(word) == name)
+    };
+    // The tests of the branches that enclose the line, each with its level.
+    let (mut branches, mut found) = (Vec::<(usize, &str)>::new(), None);
+    for ShownLine { line, .. } in earlier.iter().filter(|it| it.outcome == rules::Outcome::Taken) {
+        branches.retain(|it| it.0 < line.level());
+        branches.extend(line.test().map(|test| (line.level(), test)));
+        found = branches.last().map(|it| it.1).zip(line.action().split("; ").find(is_tested)).or(found);
+    }
+    found.map(|(test, statement)| say!("predict.changed-before", test, statement))
 }

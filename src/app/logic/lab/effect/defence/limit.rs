@@ -45,6 +45,7 @@ impl Work<'_> {
             _ if repeated.len() > 1 => return say!("defence.limit.duplicates", n = repeated.len()),
             _ if repeated.len() == 1 => say!("defence.limit.duplicate"),
             _ if self.times(fates::TIMED_OUT) > 0 => say!("defence.limit.closed"),
+            (ids::RELIABLE, _) if self.is_unrepaired() => say!("defence.limit.ended"),
             (ids::RELIABLE, "retransmit") => say!("defence.limit.retransmit"),
             (ids::RELIABLE, _) => say!("defence.limit.tcp"),
             (ids::BANDWIDTH, _) => say!("defence.limit.priority"),
@@ -59,6 +60,12 @@ impl Work<'_> {
             _ => say!("defence.limit.slow-link"),
         };
         limit.to_owned()
+    }
+
+    /// Returns whether the fault has lost messages, and none of them has arrived since.
+    fn is_unrepaired(&self) -> bool {
+        self.times(fates::LOSS) > 0
+            && self.entries(fates::LOSS).all(|it| self.trace.first_arrival(it.message).is_none())
     }
 
     /// Names the limit that has caused `failure`, which must not occur without the fault. Returns `None` if the
