@@ -16,6 +16,7 @@ mod limits;
 mod loggers;
 mod mermaid;
 mod messages;
+mod misreadings;
 mod notation;
 mod records;
 mod round_trip;

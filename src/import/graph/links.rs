@@ -58,6 +58,8 @@ pub(crate) struct Links {
     direct: Vec<(u32, u32)>,
     /// Indices of the events that end failed calls, in ascending order.
     pub(crate) failed: Vec<u32>,
+    /// Numbers that may be Lamport times although the log does not say so, as (event index, number).
+    pub(crate) counters: Vec<(u32, u32)>,
     /// Whether file order is meaningless, as it is for spans, which each process writes when they end.
     pub(crate) is_unordered: bool,
 }
@@ -177,6 +179,7 @@ impl Links {
         self.names.push_str(&other.names);
         self.is_unordered |= other.is_unordered;
         self.failed.extend(other.failed.iter().map(|end| end + events));
+        self.counters.extend(other.counters.iter().map(|&(event, counter)| (event + events, counter)));
         self.direct.extend(other.direct.iter().map(|(cause, effect)| (cause + events, effect + events)));
         self.mentions.extend(other.mentions.iter().map(|said| NameMention {
             name: said.name + from,
@@ -211,6 +214,7 @@ pub(crate) fn connect(log: &Log) -> Rebuilt {
     if blamed.is_none() && log.events.iter().any(|event| event.lamport > 0) {
         lamport::check(log, &previous, &arrows, &mut errors);
     }
+    lamport::warn_of_unchecked(log, &previous, &arrows, &mut errors);
     // Edges within a host are already implied by its event order.
     arrows.retain(|&(cause, effect)| lanes.of_event[cause as usize] != lanes.of_event[effect as usize]);
     if log.has_no_clocks && lanes.hosts.len() > 1 {

@@ -19,6 +19,7 @@ mod edn;
 mod entries;
 mod operations;
 mod pairing;
+mod placement;
 mod step;
 pub(crate) mod textbook;
 mod versions;

@@ -53,6 +53,40 @@ pub(super) fn blame(log: &Log, arrows: &[(u32, u32)], errors: &mut Errors) -> Op
     })
 }
 
+/// Warns if most events have a number that behaves like a Lamport time, but would be wrong as one. That is not an
+/// error, because the number may mean something else.
+pub(super) fn warn_of_unchecked(
+    log: &Log,
+    previous: &[Option<u32>],
+    arrows: &[(u32, u32)],
+    errors: &mut Errors,
+) {
+    if log.links.counters.is_empty() || log.links.counters.len() * 2 < log.events.len() {
+        return;
+    }
+    let mut counters = Vec::from_iter(log.events.iter().map(|it| Some(it.lamport).filter(|&it| it > 0)));
+    for &(event, counter) in &log.links.counters {
+        counters[event as usize].get_or_insert(counter);
+    }
+    let counted = |(cause, effect): (u32, u32)| {
+        Some(((cause, counters[cause as usize]?), (effect, counters[effect as usize]?)))
+    };
+    let on_hosts = (0..).zip(previous).filter_map(|(event, &before)| counted((before?, event)));
+    let messages = arrows.iter().copied().filter_map(counted);
+    let rising = on_hosts.clone().filter(|(cause, effect)| cause.1 < effect.1).count();
+    // A number that every receive repeats is part of the message.
+    let is_payload = messages.clone().all(|(cause, effect)| cause.1 == effect.1);
+    if is_payload || rising * 2 < on_hosts.clone().count() {
+        return;
+    }
+    let falling = on_hosts.filter(|(cause, effect)| cause.1 > effect.1);
+    let wrong = messages.filter(|(cause, effect)| cause.1 >= effect.1).chain(falling);
+    let unchecked = wrong.filter(|(cause, effect)| clock(log, cause.0) == 0 || clock(log, effect.0) == 0);
+    if let Some((cause, effect)) = unchecked.min_by_key(|(_, effect)| effect.0) {
+        errors.unchecked_counter(log, effect, cause);
+    }
+}
+
 fn is_wrong(log: &Log, (cause, effect): (u32, u32)) -> bool {
     (1..=clock(log, cause)).contains(&clock(log, effect))
 }

@@ -121,6 +121,18 @@ impl Errors {
         });
     }
 
+    /// Warns that a number does not increase from `cause` to `effect`, each given as (event, number).
+    pub(crate) fn unchecked_counter(&mut self, log: &Log, effect: (u32, u32), cause: (u32, u32)) {
+        self.record_gap(log, effect.0, || {
+            let (own, earlier) = (effect.1, cause.1);
+            let place = log.location(log.events[cause.0 as usize].line);
+            format!(
+                "the number {own} does not exceed the {earlier} of its cause on {place}, but was not checked; if \
+                 these are Lamport times, label them as in `lamport={own}`"
+            )
+        });
+    }
+
     /// Reports that a Lamport clock did not increase from `cause` to `event`.
     pub(crate) fn lamport(&mut self, log: &Log, event: u32, cause: u32) {
         self.report(log, event, ErrorKind::NonMonotone, || {

@@ -3,6 +3,7 @@
 //! Causality comes from a vector clock, or from the IDs of causes, a parent or messages.
 
 mod add;
+mod counter;
 mod host;
 mod meaning;
 mod names;
@@ -164,9 +165,12 @@ impl<'a> EventObject<'a> {
     }
 
     /// Returns the event's Lamport clock. If it has no field for that, the vector clock field is used,
-    /// provided that it holds a single number.
+    /// provided that it holds a single number, or else a phrase of the event's text.
     fn lamport(&self) -> Option<u32> {
-        self.text(Role::Lamport).or_else(|| self.text(Role::Clock)).and_then(|text| text.parse().ok())
+        match self.text(Role::Lamport).or_else(|| self.text(Role::Clock)) {
+            Some(text) => text.parse().ok(),
+            None => counter::lamport_in(&self.text(Role::Event)?),
+        }
     }
 
     fn has_vector(&self) -> bool {

@@ -16,6 +16,7 @@
 mod host_names;
 mod line;
 mod repeats;
+mod transitions;
 mod usual;
 mod way;
 
@@ -30,6 +31,7 @@ use crate::text::{Part, Text, clock, origin, times};
 use crate::{Format, Source};
 use line::{Clock, Line};
 pub(crate) use line::{closing, is_code};
+use transitions::Transitions;
 use usual::ClockShape;
 use way::{ClockLine, HostSource, LineLayout};
 
@@ -96,7 +98,12 @@ pub(crate) fn read_files(files: &[(&Text<'_>, u32)]) -> Result<Option<Log>, BadL
     let mut lines = lines(files).peekable();
     // The number of the last line without a clock, unless an event has used it.
     let mut above = None;
+    let mut transitions = way.transitions.clone();
     while let Some((found, line)) = lines.next() {
+        if transitions.as_mut().zip(line.as_ref()).is_some_and(|(seen, line)| seen.restates(line)) {
+            log.unread.add(found.line, Some("it only restates a clock, and so is no event".to_owned()));
+            continue;
+        }
         let line = match &way.usual {
             Some(usual) => line.and_then(|line| usual.filter_clocks(&line)),
             None => line,
@@ -249,18 +256,24 @@ impl<'a> Sample<'a> {
         if !is_log || self.first_matrix().is_some() {
             return None;
         }
+        let transitions = Transitions::of(&self.clock_lines);
+        let mut seen = transitions.clone();
+        let mut events = self.clock_lines.clone();
+        events.retain(|it| !seen.as_mut().is_some_and(|seen| seen.restates(&it.line)));
+        let is_last = transitions.as_ref().map(|it| it.is_last);
+        let layout = |lines: &[ClockLine<'_>]| LineLayout::of(lines, is_last, self.is_part, self.is_dense());
         // Unrelated lists and maps would otherwise count as faulty clocks.
-        let usual = ClockShape::of(&self.clock_lines);
+        let usual = ClockShape::of(&events);
         let own = usual.is_some().then(|| {
             let own = |it: &ClockLine<'a>| {
                 Some(ClockLine { found: it.found, line: usual.as_ref()?.filter_clocks(&it.line)? })
             };
-            self.clock_lines.iter().filter_map(own).collect::<Vec<_>>()
+            events.iter().filter_map(own).collect::<Vec<_>>()
         });
         // Clocks may also grow as hosts join, in which case lists of all lengths are consistent.
-        let all = LineLayout::of(&self.clock_lines, self.is_part, self.is_dense());
+        let all = layout(&events);
         let mut way = match own.filter(|_| all.as_ref().is_none_or(|way| way.error_count > 0)) {
-            Some(own) => match LineLayout::of(&own, self.is_part, self.is_dense()) {
+            Some(own) => match layout(&own) {
                 Some(mut way) => {
                     way.usual = usual;
                     way
@@ -270,6 +283,7 @@ impl<'a> Sample<'a> {
             None => all?,
         };
         way.has_line_above &= self.ends_with_clock || self.is_part;
+        way.transitions = transitions;
         Some(way)
     }
 }

@@ -6,7 +6,8 @@
 //! ignored, as are a title and a caption.
 //!
 //! # What to look for
-//! Only the order within each process is known; horizontal position means nothing. Every consistency level
+//! Only the order within each process is known; horizontal position means nothing, and a read is drawn after
+//! the write of its value. Every consistency level
 //! can be checked except linearizability, which needs times. Add them after every operation, as in
 //! `W(x)1 from 0 to 3`.
 //!
@@ -23,7 +24,7 @@ use lightcone_formats::{BadLog, Execution, Options, Unread, untimed};
 use super::caveats::Caveats;
 use super::edn::Edn;
 use super::step::{Function, Kind, Step};
-use super::{Size, events, operations, pairing};
+use super::{Size, events, operations, pairing, placement};
 use crate::text::{Part, Text};
 use crate::{Format, Source};
 
@@ -229,12 +230,11 @@ fn check_times(all: &[Listed<'_>], spans: &[Span]) -> Result<(), BadLog> {
 }
 
 fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
-    let (mut placed, mut counts, mut size) = (Vec::new(), BTreeMap::new(), Size::default());
+    let (mut placed, mut size) = (Vec::new(), Size::default());
     let (mut all, mut spans, mut caveats) = (Vec::new(), Vec::new(), Caveats::default());
     for_each_operation(lines(text), &mut caveats, |(number, name, operation), span| {
         let Operation { is_write, key, value, .. } = operation;
-        let (count, is_read) = (counts.entry(name).or_insert(0_usize), !is_write);
-        *count += 1;
+        let is_read = !is_write;
         for kind in [Kind::Invoke, Kind::Ok] {
             let step = Step {
                 process: name.to_owned(),
@@ -247,7 +247,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
             };
             size.add(&step)?;
             let time = span.map(|(start, end)| if kind == Kind::Invoke { start } else { end });
-            placed.push((time.map_or(*count, |time| time as usize), step));
+            placed.push((time, all.len(), step));
         }
         all.push((number, name, operation));
         spans.push(span);
@@ -257,9 +257,13 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     check_case(&all)?;
     check_dashes(&all)?;
     check_times(&all, &spans)?;
-    // Without times, interleave the processes so that the order of their lines has no effect.
-    placed.sort_by_cached_key(|(count, step)| (*count, step.kind == Kind::Ok));
-    let steps: Vec<Step> = placed.into_iter().map(|(_, step)| step).collect();
+    let untimed = all.iter().zip(&spans).filter(|(_, span)| span.is_none());
+    let untimed = untimed.map(|((_, name, it), _)| (*name, it, value_of(it.value)));
+    let columns = placement::columns(&Vec::from_iter(untimed));
+    placed.sort_by_cached_key(|(time, index, step)| {
+        (time.map_or_else(|| columns[*index], |time| time as usize), step.kind == Kind::Ok)
+    });
+    let steps: Vec<Step> = placed.into_iter().map(|(.., step)| step).collect();
     let mut trace = events(&steps)?;
     let calls = pairing::pair(&steps, &mut Unread::default(), &mut caveats);
     operations::add_notes(&mut trace, &steps, &calls, &mut caveats);

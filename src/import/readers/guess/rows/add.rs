@@ -162,6 +162,7 @@ impl<'a> EventObject<'a> {
         let peer = self.text(peer).filter(|peer| *peer != host).map(|peer| log.hosts.intern(&peer));
         log.events[event].lamport = self.lamport().unwrap_or_default();
         log.events[event].peer = peer;
+        log.links.counters.extend(self.counter().map(|counter| (event as u32, counter)));
         if !id.is_empty() {
             log.links.add_name(event, Said::Is, spans::name(&trace, &id, true));
         }

@@ -10,6 +10,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::line::{Line, Stamped, words_of};
+use super::transitions::Transitions;
 use super::usual::ClockShape;
 use super::{LEVELS, SourceLine, host_names};
 use crate::log::{Entry, Hosts, Log};
@@ -63,11 +64,14 @@ pub(super) struct LineLayout {
     hosts: Option<BTreeSet<String>>,
     /// The shape that identifies real clocks, if the log also contains other lists or maps.
     pub(super) usual: Option<ClockShape>,
+    /// The layout of the pairs of clocks, if the log prints one before and one after each event.
+    pub(super) transitions: Option<Transitions>,
     /// The host name for each position of a list-style clock, when hosts are inferred from the clocks.
     names: BTreeMap<u16, String>,
 }
 
 /// A sampled line that contains a vector clock, with the context that may name its host.
+#[derive(Clone)]
 pub(super) struct ClockLine<'a> {
     pub(super) found: SourceLine<'a>,
     pub(super) line: Line<'a>,
@@ -86,8 +90,13 @@ impl ClockLine<'_> {
 impl LineLayout {
     /// Infers where the host and vector clock are in each line of `sample`, or returns `None` if no layout
     /// fits. `is_part` means that the log continues beyond the sample. `is_dense` means that at least about
-    /// half of its lines have a clock.
-    pub(super) fn of(sample: &[ClockLine<'_>], is_part: bool, is_dense: bool) -> Option<Self> {
+    /// half of its lines have a clock. `is_last` says which of a line's clocks is its own, if that is known.
+    pub(super) fn of(
+        sample: &[ClockLine<'_>],
+        is_last: Option<bool>,
+        is_part: bool,
+        is_dense: bool,
+    ) -> Option<Self> {
         let mut best: Option<((usize, usize, usize), Self, Fit)> = None;
         let (mut rank, mut tried) = (0, Vec::new());
         for is_list in [false, true] {
@@ -96,8 +105,8 @@ impl LineLayout {
                 continue;
             }
             let has_several = sample.iter().any(|sighted| sighted.line.clocks.len() > 1);
-            tried
-                .extend([true, false].into_iter().take(1 + usize::from(has_several)).map(|it| (is_list, it)));
+            tried.push((is_list, is_last.unwrap_or(true)));
+            tried.extend((has_several && is_last.is_none()).then_some((is_list, false)));
         }
         for (is_list, is_last) in tried {
             let all: Vec<(&ClockLine<'_>, Stamped<'_>)> = sample
@@ -115,6 +124,7 @@ impl LineLayout {
                     has_split_receives: false,
                     hosts: None,
                     usual: None,
+                    transitions: None,
                     names: BTreeMap::new(),
                 };
                 way.hosts = way.most_frequent_hosts(&all);
@@ -146,9 +156,7 @@ impl LineLayout {
         }
         way.error_count = fit.error_count;
         way.is_log(&all, fit).then(|| {
-            way.has_line_above =
-                all.windows(2).all(|pair| pair[0].0.found.above_at < pair[1].0.found.above_at)
-                    && all.iter().all(|(sighted, _)| sighted.found.above_at > 0);
+            way.has_line_above = have_own_lines_above(&all);
             let _unnamed = way.name_indices(&all);
             way
         })
@@ -231,6 +239,9 @@ impl LineLayout {
             self.name_owners(&mut log)?;
         }
         let fit = Fit::of(&mut log, is_part);
+        if matches!(self.name, HostSource::Above(_)) && !self.do_clocks_confirm_headings(all, fit) {
+            return None;
+        }
         let doubt = match self.name {
             // Inferring hosts from the clocks is reliable only if no event is missing.
             HostSource::Clock => all.len() / 8 + usize::from(fit.gaps > 0),
@@ -238,6 +249,22 @@ impl LineLayout {
             _ => 0,
         };
         Some((fit, without + doubt))
+    }
+
+    /// Returns whether the clocks confirm the hosts that this layout takes from earlier lines. Otherwise any
+    /// prose, such as `Booting`, would become a host, and any numbers below it that host's clocks.
+    fn do_clocks_confirm_headings(&self, all: &[(&ClockLine<'_>, Stamped<'_>)], fit: Fit) -> bool {
+        let (mut hosts, mut named) = (BTreeSet::new(), 0);
+        for (sighted, stamped) in all {
+            let Some((_, host)) = self.host(&sighted.found, stamped) else { continue };
+            named += usize::from(stamped.clock.names.iter().any(|name| name.eq_ignore_ascii_case(&host)));
+            hosts.insert(host);
+        }
+        match hosts.len() {
+            _ if named * 2 > fit.events => true,
+            0 | 1 => self.is_list && fit.error_count == 0,
+            _ => fit.error_count * 4 <= fit.events || have_own_lines_above(all),
+        }
     }
 
     /// Builds a trial log from the sample. Returns `None` if there are more hosts than list-style clock
@@ -380,6 +407,12 @@ impl LineLayout {
         self.names = host_names::infer(&lines.collect::<Option<Vec<_>>>()?, places.len());
         Some(())
     }
+}
+
+/// Returns whether each line with a clock is preceded by its own line without one.
+fn have_own_lines_above(all: &[(&ClockLine<'_>, Stamped<'_>)]) -> bool {
+    all.windows(2).all(|pair| pair[0].0.found.above_at < pair[1].0.found.above_at)
+        && all.iter().all(|(sighted, _)| sighted.found.above_at > 0)
 }
 
 /// Returns the candidate sources of the host name, simplest first.
