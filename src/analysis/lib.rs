@@ -14,6 +14,7 @@
 //! | [`history`] | Consistency levels of client operations, up to linearizability |
 //! | [`search`], [`shapes`], [`pattern`] | Finding events by text, message shape or drawn pattern |
 //! | [`statistics`], [`measures`], [`meters`], [`series`], [`trips`] | Counts, costs, rates and round trips |
+//! | [`partial`] | Causality in an incomplete log, or without hidden messages |
 //! | [`plots`] | Plots as plain data |
 //! | [`compare`] | The differences between two runs |
 //! | [`quiz`] | Generated questions about a run |
@@ -38,6 +39,7 @@ pub mod lettered;
 pub mod measures;
 pub mod meters;
 pub mod outline;
+pub mod partial;
 pub mod pattern;
 pub mod plots;
 pub mod practice;

@@ -218,7 +218,7 @@ impl<'a> PictureBuilder<'a> {
         }
         let reach = selected
             .filter(|&event| sight.sees(source.trace, event))
-            .and_then(|event| SelectionCones::of(source, staging.dots.as_deref(), event));
+            .and_then(|event| SelectionCones::of(source, view, staging.dots.as_deref(), event));
         let is_shown = |message: &MessageId| {
             !staging.filter.as_ref().is_some_and(|filter| filter.hides_message(source.trace, *message))
         };

@@ -2,8 +2,8 @@
 //!
 //! Both are generated here so that they agree. Must not depend on where anything is drawn.
 
-use lightcone_analysis::Relation;
 use lightcone_analysis::dots::Dots;
+use lightcone_analysis::{Relation, partial};
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, TrueTime, WallReading};
 use lightcone_engine::sim::{Engine, EventKind, FateEntry, FaultSetting, Trace, defence_fates};
 use lightcone_words::{say, translate};
@@ -44,13 +44,14 @@ pub fn what_happened(trace: &Trace, event: EventId) -> String {
     let label = trace.spoken_label(event);
     let quoted = if label.is_empty() { String::new() } else { format!(" “{label}”") };
     let other = |node: fn(&Trace, MessageId) -> NodeId| {
-        if trace.is_with_outside(event) {
+        if trace.is_with_outside(event) || partial::borders_missing_send(trace, event) {
             let is_send = trace.kind(event) == EventKind::Send;
             return if is_send { say!("event.outside") } else { say!("event.unknown-sender") };
         }
         trace.message(event).map_or(say!("event.nobody"), |message| trace.shown_name(node(trace, message)))
     };
-    match trace.kind(event) {
+    let is_no_send = trace.kind(event) == EventKind::Send && partial::borders_missing_send(trace, event);
+    match if is_no_send { EventKind::Local } else { trace.kind(event) } {
         EventKind::Local if label.is_empty() => say!("event.local").to_owned(),
         EventKind::Local => say!("event.does", quoted),
         EventKind::Send if sent_at(trace, event).nth(1).is_some() => {
@@ -130,10 +131,12 @@ pub fn whose_view(name: &str, sight: Sight) -> String {
 
 /// Describes a message with its sender and receiver, such as `“pull 31” from G2 to S23`.
 pub fn message(trace: &Trace, message: MessageId) -> String {
-    let end = trace.sent(message).or(trace.first_arrival(message));
+    let lacks_send = partial::lacks_send(trace, message);
+    let sent = trace.sent(message).filter(|_| !lacks_send);
+    let end = sent.or(trace.first_arrival(message));
     let label = end.map_or_else(String::new, |event| trace.spoken_label(event));
-    let ends = match end.filter(|&end| trace.is_with_outside(end)) {
-        Some(_) if trace.sent(message).is_some() => {
+    let ends = match end.filter(|&end| lacks_send || trace.is_with_outside(end)) {
+        Some(_) if sent.is_some() => {
             say!("arrow.to-outside", from = trace.shown_name(trace.sender(message)))
         }
         Some(_) => say!("arrow.from-outside", to = trace.shown_name(trace.receiver(message))),

@@ -5,7 +5,8 @@ use lightcone_app as app;
 use lightcone_app::{CellRun, LessonMsg, Model, Msg, Phase, Quizzing, Selection, screen};
 use lightcone_course::lesson::Lesson;
 use lightcone_course::scenes::{self, Scene};
-use lightcone_engine::base::{Duration, TrueTime};
+use lightcone_diagram as diagram;
+use lightcone_engine::base::{Duration, MessageId, TrueTime};
 
 use crate::lessons::pictures::learner;
 
@@ -276,6 +277,29 @@ fn dragging_a_message_updates_whether_the_goal_is_met() {
         );
         assert_eq!(model.guide().frame, frame, "the picture stays where it is");
     }
+}
+
+#[test]
+fn the_causal_future_does_not_follow_a_message_that_the_lesson_hides() {
+    let mut model = begun(scenes::find("crossed-letters").expect("a scene")).expect("a lesson");
+    model.dispatch(Msg::Guide(LessonMsg::Step(2)));
+    watch(&mut model);
+    let letter = model.trace().message_ref(MessageId(0), 0);
+    model.dispatch(Msg::Network(app::NetworkMsg::Delay(letter, Duration::millis(250))));
+    watch(&mut model);
+    let (trace, sent) = (model.trace(), model.trace().sent(MessageId(0)).unwrap());
+    let read = trace.first_arrival(MessageId(0)).expect("the letter arrives");
+    assert_eq!(trace.label(trace.previous(read).unwrap()), "answer", "a hidden message overtakes the letter");
+
+    let mut view = model.lesson_view((1_200.0, 500.0), false);
+    (view.selection, view.window) = (Selection::Event(sent), None);
+    let mut index = diagram::Index::new();
+    index.follow(trace, view.drawn_axis());
+    let source = diagram::Source::new(trace, &index, model.causality());
+    let picture = diagram::stage(&source, &view, &diagram::Staging::default()).picture;
+    let starts = picture.bands.iter().filter(|it| it.kind == diagram::BandKind::Future).map(|it| it.at.x);
+    let arrival = picture.dots.iter().find(|dot| dot.event == read).expect("a dot").at.x;
+    assert!((starts.fold(0.0, f64::max) - arrival).abs() < 1.0);
 }
 
 #[test]

@@ -8,6 +8,7 @@ mod exercise_links;
 mod former_defaults;
 mod kept;
 mod lanes;
+mod log_inspector;
 mod logs;
 mod looks;
 mod settings;

@@ -71,6 +71,11 @@ impl ImportedLog {
         lightcone_formats::untimed::is_marked(&self.executions[self.chosen].remarks)
     }
 
+    /// Names a line of the displayed execution, with its file if there are several.
+    pub(crate) fn place(&self, line: u32) -> String {
+        formats::place(&self.executions[self.chosen].remarks.files, line)
+    }
+
     pub(crate) fn serial(&self) -> u32 {
         self.serial
     }
@@ -141,7 +146,7 @@ impl ImportedLog {
         let events =
             map_of(trace.suspects().iter().rev().filter_map(|event| Some((trace.line(*event)?, *event))));
         let remarks = &held.remarks;
-        let place = |line: u32| formats::place(&remarks.files, line);
+        let place = |line: u32| self.place(line);
         let lines = |unread: &Unread| {
             let lines = unread.lines.iter().take(MAX_LISTED);
             lines.map(|(line, why)| (place(*line), why.clone())).collect()

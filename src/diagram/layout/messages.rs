@@ -3,7 +3,7 @@
 //! Lost messages are drawn by a separate overlay and are never sampled. Must not depend on why a message was
 //! delayed.
 
-use lightcone_analysis::Relation;
+use lightcone_analysis::{Relation, partial};
 use lightcone_engine::base::{EventId, MessageId, Sort};
 use lightcone_engine::sim::{InFlight, MessageState};
 use lightcone_words::say;
@@ -208,6 +208,11 @@ impl PictureBuilder<'_> {
         let course =
             |kind, from, to| Course { message, copy, kind, sent, received: Some(received), from, to };
         match (from, to) {
+            (Some(from), Some(to))
+                if let Some(known) = sent.filter(|_| partial::lacks_send(trace, message)) =>
+            {
+                self.lay_course(course(kind, Point::new(self.missing_send_x(known, to.x), from.y), to));
+            }
             (Some(from), Some(to)) => self.lay_course(course(kind, from, to)),
             (None, Some(to)) if trace.is_with_outside(received) => {
                 self.lay_course(course(ArrowKind::Outside, self.outside(received, to, -1.0), to));
@@ -224,6 +229,14 @@ impl PictureBuilder<'_> {
             }
             (None, None) => {}
         }
+    }
+
+    /// Returns the position of a send that a log lacks: after the event `known`, and before both the next event on
+    /// that lane and the arrival at `arrival_x`.
+    fn missing_send_x(&self, known: EventId, arrival_x: f64) -> f64 {
+        let (trace, x) = (self.source.trace, self.x(known));
+        let next = self.source.causality.event_at(trace.node(known), trace.own_count(known) + 1);
+        x.midpoint(next.map_or(arrival_x, |next| self.x(next).min(arrival_x)).max(x))
     }
 
     /// Lays out a short outgoing arrow for a message whose destination is not shown.

@@ -5,13 +5,14 @@
 //! lanes' positions.
 
 use lightcone_analysis::dots::Dots;
-use lightcone_analysis::{Cone, Relation};
+use lightcone_analysis::{Cone, Relation, partial};
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::Trace;
 
+use crate::look::is_left_out;
 use crate::source::Source;
 use crate::theme::Tone;
-use crate::view::{Sight, ViewAs};
+use crate::view::{Sight, View, ViewAs};
 
 /// Returns the colour of an event marker, given its causal relation to the selected event (`None` if nothing
 /// is selected).
@@ -36,10 +37,15 @@ pub(crate) struct SelectionCones {
 }
 
 impl SelectionCones {
-    /// Returns the cones of `event`, among `dots` if given. An event without a dot then has none.
-    pub(super) fn of(source: &Source<'_>, dots: Option<&Dots>, event: EventId) -> Option<Self> {
+    /// Returns the cones of `event`, among `dots` if given. An event without a dot then has none. They
+    /// do not follow the messages that a lesson hides, so that every order has a visible path.
+    pub(super) fn of(source: &Source<'_>, view: &View, dots: Option<&Dots>, event: EventId) -> Option<Self> {
         let Some(dots) = dots else {
-            let (past, future) = (source.causality.past(event), source.causality.future(event));
+            let is_shown = |received| !is_left_out(source.trace, &view.without, received);
+            let (past, future) = match view.is_brief && !view.without.is_empty() {
+                true => partial::shown_cones(source.trace, event, &is_shown),
+                false => (source.causality.past(event), source.causality.future(event)),
+            };
             return Some(Self { event, last: event, past, future });
         };
         let dot = dots.get(event)?;

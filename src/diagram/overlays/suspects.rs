@@ -3,7 +3,8 @@
 //! # What it does
 //!
 //! Gives each such event a dashed ring and a question mark, and draws its message dashed too. Where the
-//! events are too dense to draw individually, it shows their number.
+//! events are too dense to draw individually, it shows their number. A message whose send the log lacks is dashed
+//! as well, and labelled at its start.
 //!
 //! # The assumption it breaks
 //!
@@ -21,12 +22,13 @@
 
 use std::collections::BTreeSet;
 
+use lightcone_analysis::partial;
 use lightcone_engine::base::EventId;
 use lightcone_words::{english, say};
 
 use super::Overlay;
 use crate::layout::{PictureBuilder, VisibleLane, plural};
-use crate::picture::Cluster;
+use crate::picture::{ArrowKind, Cluster};
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
 
@@ -41,6 +43,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
 
 fn draw(sheet: &mut PictureBuilder<'_>) {
     let trace = sheet.source.trace;
+    mark_missing_sends(sheet);
     if trace.suspects().is_empty() {
         return;
     }
@@ -67,6 +70,20 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     }
     sheet.picture.counts.suspects = alone.len();
     count(sheet, &alone);
+}
+
+fn mark_missing_sends(sheet: &mut PictureBuilder<'_>) {
+    for index in 0..sheet.picture.arrows.len() {
+        let arrow = &mut sheet.picture.arrows[index];
+        if arrow.kind == ArrowKind::Arrived && partial::lacks_send(sheet.source.trace, arrow.message) {
+            arrow.is_suspect = true;
+            let (at, away) = (arrow.from, if arrow.to.y < arrow.from.y { 15.0 } else { -8.0 });
+            let places = [Anchor::Start, Anchor::Middle, Anchor::End].map(|it| (at.moved(0.0, away), it));
+            let _is_placed = [say!("arrow.missing-send"), "?"]
+                .into_iter()
+                .any(|text| sheet.write(text, Font::Small, Tone::Lost, &places));
+        }
+    }
 }
 
 /// Draws counts of the events that are inconsistent with the rest of an imported log, grouped by lane and

@@ -358,7 +358,7 @@ fn tick(model: &mut Model) {
     model.dispatch(Msg::Tick { passed: Duration::millis(16), turns_most: 64 });
 }
 
-fn read(log: &str) -> LogFile {
+pub(super) fn read(log: &str) -> LogFile {
     let read = import(log.as_bytes(), &Options::default()).unwrap_or_else(|bad| panic!("{bad}"));
     LogFile { title: "one.log".to_owned(), format: "JSON".to_owned(), executions: read.executions }
 }

@@ -2,10 +2,10 @@
 //!
 //! Must not depend on where they are shown.
 
-use lightcone_analysis::Relation;
+use lightcone_analysis::{Relation, partial};
 use lightcone_engine::base::{EventId, MessageId, TrueTime};
 use lightcone_engine::sim::{
-    Act, EventKind, MessageRef, MessageState, PlannedFault, PlannedFaultKind, RESTART_WITHOUT_DISK,
+    Act, EventKind, MessageRef, MessageState, PlannedFault, PlannedFaultKind, RESTART_WITHOUT_DISK, Trace,
 };
 use lightcone_words::say;
 
@@ -80,15 +80,27 @@ pub fn event_in_full(model: &Model, event: EventId) -> String {
 /// Returns a message's display name: its label, or its sender and receiver if it has none.
 pub fn message_name(model: &Model, message: MessageId) -> String {
     let trace = model.trace();
-    let label = trace.sent(message).map(|sent| trace.spoken_label(sent)).unwrap_or_default();
+    let label = known_send(trace, message).map(|sent| trace.spoken_label(sent)).unwrap_or_default();
     if label.is_empty() {
-        say!(
-            "said.a-message-from-to",
-            sender = trace.shown_name(trace.sender(message)),
-            receiver = trace.shown_name(trace.receiver(message))
-        )
+        let (sender, receiver) = message_ends(trace, message);
+        say!("said.a-message-from-to", sender, receiver)
     } else {
         format!("“{label}”")
+    }
+}
+
+/// Returns the event that sent `message`, unless the message is forged or a log lacks its send.
+pub(crate) fn known_send(trace: &Trace, message: MessageId) -> Option<EventId> {
+    trace.sent(message).filter(|_| !partial::lacks_send(trace, message))
+}
+
+/// Returns the names of a message's sender and receiver. A log may lack either.
+pub(crate) fn message_ends(trace: &Trace, message: MessageId) -> (&str, &str) {
+    let (from, to) = (trace.shown_name(trace.sender(message)), trace.shown_name(trace.receiver(message)));
+    match known_send(trace, message) {
+        None if trace.is_of_log() => (say!("said.unknown-sender"), to),
+        Some(sent) if trace.is_with_outside(sent) => (from, say!("said.unknown-receiver")),
+        _ => (from, to),
     }
 }
 
@@ -110,6 +122,11 @@ pub fn event_sentence(model: &Model, event: EventId) -> String {
             say!("caption.at-node", name, what = model.command_text(event).unwrap_or(label))
         }
         EventKind::Local => say!("said.does", name, label),
+        EventKind::Send | EventKind::Receive
+            if trace.is_with_outside(event) || partial::borders_missing_send(trace, event) =>
+        {
+            format!("{name} {}", lightcone_diagram::words::what_happened(trace, event))
+        }
         EventKind::Send => {
             let to = message.map_or("", |message| trace.shown_name(trace.receiver(message)));
             if label.is_empty() {
@@ -117,9 +134,6 @@ pub fn event_sentence(model: &Model, event: EventId) -> String {
             } else {
                 say!("said.sends-to", name, label, to)
             }
-        }
-        EventKind::Receive if trace.is_with_outside(event) => {
-            format!("{name} {}", lightcone_diagram::words::what_happened(trace, event))
         }
         EventKind::Receive => {
             let from = message.map_or("", |message| trace.shown_name(trace.sender(message)));
@@ -345,11 +359,8 @@ pub fn selected(model: &Model) -> String {
         }
         Selection::Message(message) if message.index() < model.trace().messages() => {
             let trace = model.trace();
-            let ends = say!(
-                "said.from-to",
-                sender = trace.shown_name(trace.sender(message)),
-                receiver = trace.shown_name(trace.receiver(message))
-            );
+            let (sender, receiver) = message_ends(trace, message);
+            let ends = say!("said.from-to", sender, receiver);
             // A node cannot know what became of the message.
             let state = match trace.state(message) {
                 _ if !eyes.are_outside() => "",

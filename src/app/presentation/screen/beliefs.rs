@@ -9,7 +9,7 @@ use lightcone_words::say;
 
 use crate::Model;
 use crate::logic::queries::subject::Subject;
-use crate::logic::queries::words::{event_name, reading};
+use crate::logic::queries::words::{event_name, known_send, message_ends, reading};
 
 /// Maximum number of nodes, and of messages, listed in the table of beliefs.
 const MAX_ROWS: usize = 8;
@@ -42,8 +42,10 @@ pub(super) fn beliefs(model: &Model, node: NodeId) -> Vec<Belief> {
         .events()
         .rev()
         .filter(|event| trace.node(*event) == node && trace.kind(*event) == EventKind::Send);
-    let sent = sends.filter_map(|event| trace.message(event)).take(MAX_ROWS);
+    let sent = sends.filter_map(|event| trace.message(event));
+    let sent = sent.filter(|message| known_send(trace, *message).is_some()).take(MAX_ROWS);
     std::iter::once(time)
+        .filter(|_| !trace.is_of_log())
         .chain(others.take(MAX_ROWS).map(|other| of_node(model, other, known[other.index()])))
         .chain(sent.map(|message| of_message(model, message, &known)))
         .collect()
@@ -88,7 +90,7 @@ fn of_message(model: &Model, message: MessageId, known: &[u32]) -> Belief {
         MessageState::InFlight | MessageState::Arrived => say!("beliefs.it-is-under-way"),
     };
     let label = trace.sent(message).map(|sent| trace.spoken_label(sent)).unwrap_or_default();
-    let to = trace.shown_name(trace.receiver(message));
+    let (_, to) = message_ends(trace, message);
     let about =
         if label.is_empty() { say!("beliefs.its-message-to", to) } else { say!("beliefs.to", label, to) };
     Belief { about, believes, so: so.to_owned() }

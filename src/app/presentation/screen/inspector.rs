@@ -2,7 +2,8 @@
 //!
 //! Must not depend on the layout.
 
-use lightcone_engine::base::{EventId, NodeId};
+use lightcone_analysis::partial;
+use lightcone_engine::base::{EventId, MessageId, NodeId};
 use lightcone_engine::sim::{LogLine, NodeStatus, Place, Role};
 use lightcone_words::say;
 
@@ -40,6 +41,8 @@ pub struct EventView {
     pub name: String,
     /// A description of the event.
     pub sentence: String,
+    /// A sentence that gives the event's line, if it comes from a log.
+    pub line: Option<String>,
     /// The event's direct causes.
     pub causes: Vec<Cause>,
     /// The event's direct effects.
@@ -143,22 +146,33 @@ fn event_view(model: &Model, eyes: &Eyes, event: EventId) -> EventView {
         }
     };
     let before = previous.map(|previous| cause(previous, say!("inspector.the-event-before-it").to_owned()));
-    let sent = trace
-        .cause_elsewhere(own_events[0])
-        .filter(is_known)
-        .map(|sent| cause(sent, say!("inspector.which-arrived", sent = event_sentence(model, sent))));
+    // An event of a log can receive and send several messages at once.
+    let sent_by = |event: EventId| trace.message_ids().filter(move |it| trace.sent(*it) == Some(event));
+    let sent = trace.causes_elsewhere(own_events[0]).filter(is_known).map(|sent| {
+        let is_missing =
+            |it: MessageId| trace.first_arrival(it) == Some(event) && partial::lacks_send(trace, it);
+        match trace.is_of_log() && sent_by(sent).any(is_missing) {
+            true => cause(sent, say!("inspector.before-missing-send").to_owned()),
+            false => cause(sent, say!("inspector.which-arrived", sent = event_sentence(model, sent))),
+        }
+    });
     let after =
         next.filter(is_known).map(|next| cause(next, say!("inspector.the-next-event-here").to_owned()));
-    let message = trace.message(event);
     let is_send = |event| trace.kind(event) == lightcone_engine::sim::EventKind::Send;
-    let sends = own_events.iter().filter(|it| is_send(**it)).filter_map(|it| trace.message(*it));
+    let message = trace.message(event).filter(|it| !(is_send(event) && partial::lacks_send(trace, *it)));
+    let sends: Vec<MessageId> = match trace.is_of_log() {
+        true => sent_by(event).collect(),
+        false => own_events.iter().filter(|it| is_send(**it)).filter_map(|it| trace.message(*it)).collect(),
+    };
     let is_drawn = |arrival: &EventId| dot.is_none_or(|(dots, _)| dots.index(*arrival).is_some());
-    let arrivals = sends.flat_map(|message| trace.arrivals(message)).filter(is_known).filter(is_drawn);
-    let arrivals = arrivals.map(|arrival| cause(arrival, event_sentence(model, arrival)));
+    let arrivals = sends.into_iter().flat_map(|message| trace.arrivals(message)).filter(is_known);
+    let arrivals = arrivals.filter(is_drawn).map(|arrival| cause(arrival, event_sentence(model, arrival)));
+    let place = model.log.as_ref().zip(trace.line(event)).map(|(log, line)| log.place(line));
     EventView {
         event,
         name: event_name(model, event),
         sentence: event_sentence(model, event),
+        line: place.map(|place| say!("inspector.in-the-log", place)),
         causes: before.into_iter().chain(sent).collect(),
         effects: after.into_iter().chain(arrivals).collect(),
         cones: eyes.cones(model, event),
@@ -221,11 +235,12 @@ fn node_view(model: &Model, eyes: &Eyes, node: NodeId) -> NodeView {
     let clock = engine.clock(node);
     let wall = clock.wall(engine.now()).0;
     let mut now = Vec::new();
-    let is_outside = eyes.are_outside();
+    // A log has no present, and says nothing about its hosts' states and clocks.
+    let is_outside = eyes.are_outside() && !trace.is_of_log();
     if is_outside {
         now.push((say!("inspector.state-row"), state.to_owned()));
     }
-    now.push((say!("inspector.wall-clock"), reading(model, wall)));
+    now.extend((!trace.is_of_log()).then(|| (say!("inspector.wall-clock"), reading(model, wall))));
     if is_outside {
         now.push((say!("inspector.off-by"), offset(wall - engine.now().0 as i64)));
         now.push((say!("inspector.drifts"), say!("inspector.drift", drift = clock.drift_ppb())));

@@ -11,7 +11,7 @@ use lightcone_words::{say, translate};
 
 use crate::Model;
 use crate::logic::queries::sight::Eyes;
-use crate::logic::queries::words::{message_name, reading};
+use crate::logic::queries::words::{known_send, message_ends, message_name, reading};
 use crate::state::titles;
 
 /// The fates that a defence causes, apart from rejections. The trace records them under the fault that it counters.
@@ -38,7 +38,7 @@ pub struct Journey {
     /// The node or link at which the step occurred, such as `S22 → S23`.
     pub place: String,
     /// The simulation time at which this happened to the message. Wall-clock time is used instead when the
-    /// run is viewed from one node's perspective.
+    /// run is viewed from one node's perspective, or is a log. Empty if the log has no times.
     pub time: String,
     /// The node, fault or other agent that acted on the message.
     pub who: String,
@@ -63,8 +63,8 @@ pub struct MessageView {
     pub state: Option<MessageState>,
     /// The payload's length in bytes.
     pub length: usize,
-    /// The name of the codec that encoded the payload.
-    pub codec: &'static str,
+    /// The name of the codec that encoded the payload, or `None` for a log.
+    pub codec: Option<&'static str>,
     /// The payload as pretty-printed JSON, if the sender's or receiver's program can decode it.
     pub decoded: Option<String>,
     /// The payload as received, or as sent if no arrival is being inspected.
@@ -88,7 +88,7 @@ pub(super) fn message_view(
     arrival: Option<EventId>,
 ) -> Option<MessageView> {
     let (trace, engine) = (model.trace(), model.engine());
-    let (from, to) = (trace.sender(message), trace.receiver(message));
+    let (from, to) = message_ends(trace, message);
     let knows_send = trace.sent(message).is_some_and(|sent| eyes.see(model, sent));
     let known_arrivals = trace.arrivals(message).into_iter().filter(|event| eyes.see(model, *event)).count();
     let arrival = arrival.filter(|event| eyes.see(model, *event));
@@ -99,45 +99,53 @@ pub(super) fn message_view(
     let sent = trace.payload(message);
     let bytes = arrival.and_then(|event| trace.received_payload(event)).unwrap_or(sent);
     // An observer that did not see the send believes the sender that the message claims.
-    let named = if eyes.are_outside() || knows_send { from } else { engine.named_sender(message) };
     let knows_both = eyes.are_outside() || knows_send;
+    let from =
+        if knows_both || trace.is_of_log() { from } else { trace.shown_name(engine.named_sender(message)) };
     let differs = bytes.iter().zip(sent).enumerate().filter(|(_, (a, b))| knows_both && a != b);
-    let codec = trace.codec(message);
+    let knows_times = eyes.are_outside() && has_true_times(trace, message);
     let explained = engine.explain(message, bytes);
     let in_flight = engine.in_flight().into_iter().filter(|p| p.message == message).map(|p| p.name);
     Some(MessageView {
         message,
         name: message_name(model, message),
-        from: trace.shown_name(named).to_owned(),
-        to: trace.shown_name(to).to_owned(),
+        from: from.to_owned(),
+        to: to.to_owned(),
         state: match (eyes.are_outside(), known_arrivals) {
             (true, _) => Some(trace.state(message)),
             (false, 0) => None,
             (false, _) => Some(MessageState::Arrived),
         },
         length: bytes.len(),
-        codec: codec.name(),
+        codec: (!trace.is_of_log()).then(|| trace.codec(message).name()),
         decoded: explained.and_then(|value| serde_json::to_string_pretty(&value).ok()),
         bytes: bytes.to_vec(),
         flipped: differs.map(|(place, _)| place).collect(),
         journey: journey(model, eyes, message),
-        time: if eyes.are_outside() { time_spent(trace, message, arrival) } else { Vec::new() },
+        time: if knows_times { time_spent(trace, message, arrival) } else { Vec::new() },
         in_flight: if eyes.are_outside() { in_flight.collect() } else { Vec::new() },
     })
+}
+
+/// Returns whether the true times of a message are known. Of the logs, only an exported simulation has them, and
+/// only it records what happened on the way.
+fn has_true_times(trace: &Trace, message: MessageId) -> bool {
+    !trace.is_of_log() || trace.states_walls() && !trace.fate(message).is_empty()
 }
 
 /// Lists what happened to a message, in time order. When the run is viewed from one node's perspective, only
 /// sends and receives are listed, with wall-clock times.
 fn journey(model: &Model, eyes: &Eyes, message: MessageId) -> Vec<Journey> {
     let trace = model.trace();
+    let knows_times = eyes.are_outside() && has_true_times(trace, message);
+    let time = |nanos: i64| if trace.is_timeless() { String::new() } else { reading(model, nanos) };
     let at_node = |event: EventId, node: NodeId, what: String| {
-        let nanos = if eyes.are_outside() { trace.at(event).0 as i64 } else { trace.wall(event).0 };
-        let time = reading(model, nanos);
+        let time = time(if knows_times { trace.at(event).0 as i64 } else { trace.wall(event).0 });
         let (place, who) = (trace.shown_name(node).to_owned(), trace.shown_name(node).to_owned());
         (trace.at(event), Journey { place, time, who, what, outcome: Outcome::Onward })
     };
     let mut steps = Vec::new();
-    if let Some(sent) = trace.sent(message).filter(|sent| eyes.see(model, *sent)) {
+    if let Some(sent) = known_send(trace, message).filter(|sent| eyes.see(model, *sent)) {
         steps.push(at_node(sent, trace.sender(message), say!("message.sends-it").to_owned()));
     }
     for entry in trace.fate(message).into_iter().filter(|_| eyes.are_outside()) {
@@ -145,7 +153,7 @@ fn journey(model: &Model, eyes: &Eyes, message: MessageId) -> Vec<Journey> {
             entry.at,
             Journey {
                 place: describe_location(model, &entry),
-                time: reading(model, entry.at.0 as i64),
+                time: time(entry.at.0 as i64),
                 who: cause(&entry) + ":",
                 what: describe_action(trace, &entry),
                 outcome: entry.outcome,

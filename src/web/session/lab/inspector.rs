@@ -64,7 +64,7 @@ fn of_event(page: Page, event: EventId, view_as: ViewAs, part: Memo<Inspector>) 
             .attr("title", say!("inspector.hold-this-event-and"))
             .text(say!("inspector.compare-with-another")),
     );
-    vec![
+    let mut parts = vec![
         title(&first, &name),
         actions,
         event_comparison(page),
@@ -75,7 +75,11 @@ fn of_event(page: Page, event: EventId, view_as: ViewAs, part: Memo<Inspector>) 
         readings(view_as, &name, part),
         stamps(page, part),
         message::of_event(part),
-    ]
+    ];
+    if let Some(line) = &first.line {
+        parts.insert(1, el("p").class("muted small").text(line));
+    }
+    parts
 }
 
 pub(crate) fn event_of(part: &Inspector) -> Option<&EventView> {

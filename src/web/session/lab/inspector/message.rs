@@ -76,7 +76,7 @@ fn spent(rows: &[(String, Duration)]) -> El {
 /// The payload details of a message. They do not change while the message is in flight.
 #[derive(Clone, Debug, PartialEq)]
 struct Bytes {
-    codec: &'static str,
+    codec: Option<&'static str>,
     decoded: Option<String>,
     bytes: Vec<u8>,
     flipped: Vec<usize>,
@@ -94,14 +94,16 @@ impl Bytes {
 }
 
 fn payload(message: &Bytes) -> Vec<El> {
-    let heading = match message.bytes.len() {
-        1 => say!("message.message-1-byte", codec = message.codec),
-        length => say!("message.message-bytes", length, codec = message.codec),
+    let heading = match (message.bytes.len(), message.codec) {
+        (0, None) => return Vec::new(),
+        (_, None) => say!("message.payload-in-hexadecimal").to_owned(),
+        (1, Some(codec)) => say!("message.message-1-byte", codec),
+        (length, Some(codec)) => say!("message.message-bytes", length, codec),
     };
-    let decoded = match &message.decoded {
+    let decoded = message.codec.map(|_| match &message.decoded {
         Some(text) => el("pre").class("decoded").text(text),
         None => el("p").class("muted small").text(say!("message.no-program-at-its")),
-    };
+    });
     let flipped = match message.flipped.len() {
         0 => None,
         1 => Some(say!("message.one-byte-is-not").to_owned()),
@@ -112,7 +114,7 @@ fn payload(message: &Bytes) -> Vec<El> {
         .attrs(&[("tabindex", "0"), ("aria-label", say!("message.payload-in-hexadecimal"))]);
     let part = el("div")
         .child(el("h3").text(&heading))
-        .child(decoded)
+        .maybe(decoded)
         .maybe(flipped.map(|says| el("p").class("small").text(&says)))
         .child(hex_dump(hex, &message.bytes, &message.flipped));
     vec![part]

@@ -5,6 +5,7 @@
 
 use lightcone_app::lab::protocol::edits::When;
 use lightcone_app::screen::{Belief, Inspector, NodeView};
+use lightcone_app::subject::Subject;
 use lightcone_app::{Msg, Sight, ViewAs};
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Act, NodeStatus};
@@ -141,6 +142,11 @@ fn action_buttons(
     name: &str,
     status: Memo<Option<NodeStatus>>,
 ) -> El {
+    let view_as = button("", move || page.send(Msg::ViewAs(ViewAs::Node(node, Sight::Saw))))
+        .text(&say!("node.view-as", name));
+    if page.read(|model| !Subject::of(model).can_run()) {
+        return el("div").class("row").child(view_as);
+    }
     let is = move |wanted: NodeStatus| status.get() == Some(wanted);
     let either = |is_so: bool, yes: &str, no: &str| if is_so { yes } else { no }.to_owned();
     let crash = button("", move || {
@@ -161,8 +167,5 @@ fn action_buttons(
         .child(
             button("", move || menus.ask(Prompt::Clock(node, When::Now))).text(say!("node.set-clock-dialog")),
         )
-        .child(
-            button("", move || page.send(Msg::ViewAs(ViewAs::Node(node, Sight::Saw))))
-                .text(&say!("node.view-as", name)),
-        )
+        .child(view_as)
 }
