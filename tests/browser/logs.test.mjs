@@ -162,7 +162,7 @@ pageTest("a figure follows what is typed, names its mistakes, and opens as a run
   await sheet.locator("svg title", { hasText: /^Ping/ }).first().waitFor({ state: "attached" });
   const download = page.waitForEvent("download");
   await sketch.choose(page, "Export", "Download SVG");
-  assert.equal((await download).suggestedFilename(), "figure.svg");
+  assert.equal((await download).suggestedFilename(), "Ping.svg");
   await sketch.choose(page, "More", "Inspect as a log");
   await log(page).getByRole("heading", { name: "Ping" }).waitFor();
   await tools(page);

@@ -1,5 +1,5 @@
 //! Moves the timestamps of an editable diagram off its arrows. A timestamp stays closer to its own event than
-//! to any other, and shrinks if necessary.
+//! to any other, and on screen shrinks if necessary.
 
 use super::Layout;
 use crate::kit::obstacles::{Obstacles, crosses, padded, ring};
@@ -27,6 +27,7 @@ impl Layout {
             }
             let (old, at) = (std::mem::take(&mut obstacles.boxes[first + nth]), dots[nth]);
             let small = (self.figure.events[event].stamp.len() as f64 * small, SMALL_CELL.1);
+            let small = if self.is_export { (old.width, old.height) } else { small };
             let is_own = |rect: Rect| {
                 let distance = |dot: Point| dot.distance(rect.nearest(dot));
                 dots.iter().all(|dot| distance(*dot) >= distance(at))

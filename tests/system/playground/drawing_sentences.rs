@@ -1,10 +1,11 @@
 //! Tests that the sentences about a drawing name the right cause and the right step, however it was opened.
 
 use expect_test::expect;
+use lightcone_app::editor::is_answered_copy;
 use lightcone_app::lab::{drawing, effect, fit, pin};
 use lightcone_app::{CompareTarget, Comparing, Model, Msg, NetworkMsg, restore, save, screen};
 use lightcone_course::scenes;
-use lightcone_engine::base::MessageId;
+use lightcone_engine::base::{MessageId, NodeId};
 
 use super::drawings::{TEXTBOOK, count, defend, lose, opened, run, story};
 use super::imports::{self, told};
@@ -144,4 +145,77 @@ fn running_a_drawing_again_keeps_the_pin_or_says_why_not() {
         effect::change_to_drawing(&model).unwrap(),
         "The pinned run was removed, because the drawing now has other events."
     );
+}
+
+const NESTED: &str = "lanes Client, Shop, Bank\nClient -> Shop: order\nShop -> Bank: charge\nBank: check\n\
+    Bank: debit\nBank -> Shop: paid\nShop -> Client: done";
+
+#[test]
+fn a_retry_that_replaces_a_lost_message_is_not_blamed_for_a_repetition() {
+    let mermaid = "sequenceDiagram\nClient->>Shop: order\nShop->>Bank: charge\nBank->>Bank: check\n\
+        Bank->>Bank: debit\nBank-->>Shop: paid\nShop-->>Client: done";
+    for mut model in [opened(NESTED), imports::opened(mermaid)] {
+        lose(&mut model, "charge");
+        defend(&mut model, "retry");
+        let story = story(&model);
+        assert_eq!(count(&model, "check"), 2);
+        assert!(story.starts_with("Client timed out and sent “order” again. As a result, “"), "{story}");
+        assert!(story.contains("happened twice at Bank") && !story.contains("“charge” again"), "{story}");
+    }
+}
+
+#[test]
+fn a_retry_that_a_forwarding_node_discards_is_explained() {
+    for (lost, is_repaired) in [("forward", false), ("ok", false), ("put", true)] {
+        let mut model = opened("Client -> Head: put\nHead -> Tail: forward\nTail -> Client: ok");
+        lose(&mut model, lost);
+        defend(&mut model, "retry");
+        assert!(!story(&model).contains("discarded"), "{}", story(&model));
+        defend(&mut model, "deduplicate");
+        let reason = "Client sent “put” again, but Head discarded it as a duplicate, and so never sent “forward” again.";
+        assert_eq!(story(&model).contains(reason), !is_repaired, "{}", story(&model));
+    }
+    // The advice works.
+    let mut model =
+        opened("Client -> Head: put\nHead -> Tail: forward\nTail -> Head: ack\nHead -> Client: ok");
+    lose(&mut model, "forward");
+    defend(&mut model, "retry");
+    defend(&mut model, "deduplicate");
+    assert_eq!(screen::caption(&model).text, "The defences worked: every event happened exactly once.");
+}
+
+#[test]
+fn a_count_includes_every_arrival_of_a_message_that_is_drawn_as_duplicated() {
+    let mut model = opened("P -> Q +1 +3: req\nQ: work\nQ -> P: reply");
+    lose(&mut model, "reply");
+    defend(&mut model, "retry");
+    let told = told(&mut model);
+    assert_eq!(told.matches("Q received “req” 4 times").count(), 1, "{told}");
+    assert!(!told.contains("“req” twice"), "{told}");
+}
+
+#[test]
+fn reordering_the_lanes_keeps_a_lost_arrow() {
+    let mut model = opened(NESTED);
+    lose(&mut model, "paid");
+    let before = story(&model);
+    for order in ["Bank, Client, Shop", "Shop, Bank, Client", "Client, Shop, Bank"] {
+        run(&mut model, &NESTED.replace("Client, Shop, Bank", order));
+        let mut visitor = Model::new(scenes::OPENING);
+        visitor.dispatch(Msg::Open(model.link().write()));
+        for model in [&model, &visitor, &restore(&save(&model)).unwrap()] {
+            let mut lanes = model.view.drawn_lanes();
+            lanes.extend(NodeId::first(if lanes.is_empty() { 3 } else { 0 }));
+            let names = Vec::from_iter(lanes.into_iter().map(|lane| model.trace().name(lane)));
+            assert_eq!((names.join(", ").as_str(), &story(model)), (order, &before));
+        }
+    }
+}
+
+#[test]
+fn a_saved_diagram_is_recognised_as_the_pasted_text_with_answers() {
+    let pasted = "sequenceDiagram\nShop->>Cart: add\n";
+    let saved = format!("{pasted}%% lightcone: same process: Shop, Cart\n");
+    assert!(is_answered_copy(&saved, pasted));
+    assert!(!is_answered_copy(pasted, &saved) && !is_answered_copy(&saved, &pasted.replace("add", "remove")));
 }

@@ -15,7 +15,7 @@ use lightcone_course::protocols::{self, Property, Protocol};
 use lightcone_course::scenes::RunSpec;
 pub use lightcone_course::scenes::drawing::check_size;
 use lightcone_course::scenes::drawing::{self, Comparison, Plan};
-use lightcone_engine::base::{EventId, NodeId, Seed};
+use lightcone_engine::base::{EventId, NodeId, Seed, Sort};
 use lightcone_engine::sim::{FaultKind, Position};
 use lightcone_formats::notation::Figure;
 use lightcone_words::say;
@@ -47,7 +47,8 @@ pub fn editable_text(model: &Model) -> Option<String> {
 }
 
 /// Opens a figure in the Lab, at the end of its run. The switches, defences and seed of the previous drawing
-/// are kept. So are the user's actions and the pinned run, if only labels or the clock have changed.
+/// are kept. So are the user's actions and the pinned run, if only labels, the clock or the order of the lanes
+/// have changed.
 ///
 /// # Errors
 /// Fails, and changes nothing, if the figure is empty or too large.
@@ -69,9 +70,14 @@ pub fn run_imported(
 }
 
 fn run_plan(model: &mut Model, plan: Plan) -> Result<(), String> {
-    let plan = Arc::new(plan);
     protocol::open(model, drawing::ID)?;
     let earlier = model.spec();
+    // Actions refer to nodes by number, so reordered lanes keep their numbers and only move in the view.
+    let drawn_order = plan.lanes.clone();
+    let renumbered = earlier
+        .drawing()
+        .and_then(|old| plan.with_lane_order(&old.lanes).filter(|it| has_same_events(old, it)));
+    let plan = Arc::new(renumbered.unwrap_or(plan));
     let mut run = RunSpec::of_drawing(Arc::clone(&plan));
     run.seed = earlier.seed;
     let mut settings = earlier.settings().clone();
@@ -86,6 +92,12 @@ fn run_plan(model: &mut Model, plan: Plan) -> Result<(), String> {
     open_plan(model, &plan);
     if !model.session.is_run_of(&run) {
         model.load_run(&run);
+    }
+    if plan.lanes != drawn_order {
+        let mut lanes = Vec::from_iter(NodeId::first(model.trace().nodes()));
+        let place = |name: &String| drawn_order.iter().position(|it| it == name);
+        lanes.order_by_key(|lane| plan.lanes.get(lane.index()).and_then(place).unwrap_or(usize::MAX));
+        model.view.lanes = lanes;
     }
     protocol::show_outcome(model);
     // A fault that was aimed at a message of the previous drawing may miss this one.

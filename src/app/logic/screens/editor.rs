@@ -22,6 +22,7 @@ use lightcone_formats::notation::{Figure, Mistake};
 use lightcone_words::say;
 
 pub use self::actions::Action;
+pub use self::answers::is_answered_copy;
 pub use self::branches::with_choices;
 use self::diagrams::Conversion;
 use self::drag::ActiveDrag;

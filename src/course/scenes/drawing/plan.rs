@@ -212,6 +212,19 @@ impl Plan {
         plan.validated().ok_or_else(|| lightcone_words::translate(say!("drawing.unsupported")).to_owned())
     }
 
+    /// Returns this hand drawing with its nodes numbered as in `lanes`, or `None` if those are other names.
+    pub fn with_lane_order(&self, lanes: &[String]) -> Option<Self> {
+        let position = |name: &String| lanes.iter().position(|it| it == name).map(|it| NodeId(it as u16));
+        let nodes = self.lanes.iter().map(position).collect::<Option<Vec<_>>>()?;
+        if self.sequence.is_some() || nodes.len() != lanes.len() {
+            return None;
+        }
+        let mut plan = Self { lanes: lanes.to_vec(), ..self.clone() };
+        plan.steps.iter_mut().for_each(|step| step.lane = nodes[step.lane.index()]);
+        plan.arrows.iter_mut().for_each(|arrow| arrow.to = nodes[arrow.to.index()]);
+        plan.validated()
+    }
+
     fn new(lanes: Vec<String>, steps: Vec<Step>, arrows: Vec<Arrow>, source: &str) -> Self {
         Self {
             title: String::new(),

@@ -20,6 +20,9 @@ use crate::shell::host::Request;
 /// Maximum side length of an exported PNG that all browsers can render, in drawing pixels.
 const MAX_PNG: f64 = 16_000.0;
 
+/// Maximum number of a title's words in a file name.
+const MAX_NAME_WORDS: usize = 12;
+
 /// A message shown below the figure, such as an export error.
 #[derive(Clone)]
 pub(super) enum Notice {
@@ -75,13 +78,21 @@ impl DrawScreen {
         ]
     }
 
+    /// Returns the name of an exported file: the words of the figure's title, or `figure` if it has none.
+    fn file_name(self, extension: &str) -> String {
+        let title = self.editor.with(|editor| editor.figure().map(|it| it.title.clone())).unwrap_or_default();
+        let words = title.split(|sign: char| !sign.is_alphanumeric()).filter(|word| !word.is_empty());
+        let stem = Vec::from_iter(words.take(MAX_NAME_WORDS)).join("-");
+        format!("{}.{extension}", if stem.is_empty() { "figure" } else { &stem })
+    }
+
     fn save_svg(self) {
         let drawing = self.editor.with(Editor::drawing);
         let file = match self.is_monochrome() {
             true => svg::write(&drawing, Theme::Light).replace(Theme::Light.colour(Tone::Ink), "#000000"),
             false => svg::write(&drawing, self.host.colours()),
         };
-        dom::download("figure.svg", "image/svg+xml", &file);
+        dom::download(&self.file_name("svg"), "image/svg+xml", &file);
     }
 
     fn save_png(self) {
@@ -89,7 +100,7 @@ impl DrawScreen {
         let fits = drawing.width.max(drawing.height) <= MAX_PNG;
         let canvas = fits.then(|| Painter::poster(&drawing, self.is_monochrome())).flatten();
         let failed = move || _ = self.notice.try_set(Some(Notice::Says(say!("figure.too-long"))));
-        painter::download_png("figure.png", canvas.as_ref(), failed);
+        painter::download_png(&self.file_name("png"), canvas.as_ref(), failed);
     }
 
     pub(super) fn share(self) {

@@ -1,7 +1,7 @@
 //! Stores the user's figures as [`drafts`]: chooses which one Draw opens, saves edits, and lists them in a
 //! menu.
 
-use lightcone_app::editor::{EXAMPLES, Editor, Stamps, split_details};
+use lightcone_app::editor::{EXAMPLES, Editor, Stamps, is_answered_copy, split_details};
 use lightcone_app::shell::Screen;
 use lightcone_app::storage_keys::EARLIER_FIGURE;
 use lightcone_formats::notation::sequence;
@@ -108,6 +108,9 @@ impl DrawScreen {
             self.editor.notify();
             return self.refuse_large_text();
         }
+        if let Some(saved) = inserted.filter(|it| it.trim() == source.trim()).and_then(answered_copy) {
+            return self.editor.update(|editor| editor.replace(&saved));
+        }
         if let Some(erased) = self.editor.try_update(|editor| editor.enter_source(source, inserted)).flatten()
         {
             drafts::keep(DRAW, &erased);
@@ -119,7 +122,7 @@ impl DrawScreen {
         if text.len() > sequence::MAX_BYTES {
             return self.refuse_large_text();
         }
-        self.editor.update(|editor| editor.replace(text));
+        self.editor.update(|editor| editor.replace(answered_copy(text).as_deref().unwrap_or(text)));
         self.logs.is_pasted.set_value(true);
         logs::read(self);
     }
@@ -174,6 +177,12 @@ impl DrawScreen {
         };
         menu::list_button("", say!("figure.earlier"), say!("figure.none"), Box::new(items))
     }
+}
+
+/// Returns the newest saved figure that is the pasted `text` with the answers of its review.
+fn answered_copy(text: &str) -> Option<String> {
+    let mut saved = drafts::distinct(DRAW).into_iter().map(|draft| draft.text);
+    saved.find(|saved| is_answered_copy(split_details(saved).0, text))
 }
 
 fn adopt_released() {

@@ -188,7 +188,10 @@ impl ExamScreen {
         let (exam, sitting) = (self.exam.get_value(), self.sitting.get_untracked());
         for (index, (address, problem)) in exam.addresses().zip(self.problems.get_value()).enumerate() {
             let (mark, attempt) = sitting.mark(index, &problem);
-            solved::record(address, (mark == Mark::Right).then_some(&attempt.answer));
+            // A blank is no attempt, and so no mistake.
+            if mark != Mark::Blank {
+                solved::record(address, (mark == Mark::Right).then_some(&attempt.answer));
+            }
         }
     }
 }

@@ -55,7 +55,11 @@ fn unanswered(text: &str) -> impl Iterator<Item = &str> {
 
 /// Returns whether the outline `own` is `other` with further answers, such as those given in another tab.
 pub(super) fn has_more_answers(own: &str, other: &str) -> bool {
-    let ((_, own), (_, other)) = (unfenced(own), unfenced(other));
+    is_answered_copy(unfenced(own).1, unfenced(other).1)
+}
+
+/// Returns whether the text `own` differs from `other` only by further answers.
+pub fn is_answered_copy(own: &str, other: &str) -> bool {
     let statements = |text| Vec::from_iter(str::lines(text).filter_map(addressed));
     let (all, some) = (statements(own), statements(other));
     all.len() > some.len() && some.iter().all(|it| all.contains(it)) && unanswered(own).eq(unanswered(other))

@@ -106,6 +106,10 @@ impl Narrator<'_> {
             explained.push(block);
             if is_over && retries && !plan.is_loss_noticed(arrow) {
                 sentences.push(Sentence { text: self.missing_reply(arrow), subject });
+            } else if let Some(sentence) =
+                self.discarded_retry(step).filter(|it| is_over && !sentences.contains(it))
+            {
+                sentences.push(sentence);
             }
         }
         sentences

@@ -67,9 +67,12 @@ impl Narrator<'_> {
         position(step, &Vec::from_iter((0..steps.len()).filter(|it| identity(*it) == identity(step))))
     }
 
-    /// Says how often `step` has happened.
+    /// Says how often `step` has happened. For a receive, that includes the other drawn arrivals of its message.
     pub(super) fn times(&self, step: usize) -> String {
-        match self.run.occurrences[step].len() {
+        let plan = self.run.plan;
+        let steps =
+            plan.received_by(step).map_or(std::slice::from_ref(&step), |it| &plan.arrows[it].receives);
+        match steps.iter().map(|it| self.run.occurrences[*it].len()).sum::<usize>() {
             2 => say!("drawing.twice").to_owned(),
             n => say!("drawing.times", n),
         }

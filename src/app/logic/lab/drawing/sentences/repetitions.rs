@@ -3,7 +3,7 @@
 use lightcone_course::scenes::drawing::StepKind;
 use lightcone_course::scenes::drawing::sequence::Role;
 use lightcone_diagram::defended;
-use lightcone_engine::base::{EventId, MessageId};
+use lightcone_engine::base::{EventId, MessageId, Sort};
 use lightcone_engine::sim::EventKind;
 use lightcone_faults::fates;
 use lightcone_words::say;
@@ -67,11 +67,30 @@ impl Narrator<'_> {
         sentence
     }
 
-    /// Says why a message arrived again at `event`. Returns `None` if its sender simply repeated a step.
-    fn duplicate(&self, step: usize, event: EventId) -> Option<Cause> {
+    /// Returns the index of the occurrence of the send step to which the arrival `event` of `arrow` belongs, or
+    /// `None` for a replay. A retry belongs to the last occurrence before it.
+    fn send_index(&self, arrow: usize, event: EventId) -> Option<usize> {
+        let (trace, sent) = (self.run.trace, &self.run.transmissions[arrow]);
+        let position = sent.iter().position(|it| Some(*it) == trace.message(event))?;
+        Some(sent[..=position].iter().filter(|it| !trace.is_retry(**it)).count().saturating_sub(1))
+    }
+
+    /// Returns the first two of the `arrivals` of `arrow` that the sender's own repetitions do not explain. A retry
+    /// whose original never arrives only replaces that original.
+    fn first_duplicate(&self, arrow: usize, arrivals: &[EventId]) -> Option<(EventId, EventId)> {
+        arrivals.iter().enumerate().find_map(|(nth, &second)| {
+            let is_same = |first: &&EventId| {
+                let sends = self.send_index(arrow, **first).zip(self.send_index(arrow, second));
+                sends.is_none_or(|(one, other)| one == other)
+            };
+            Some((*arrivals[..nth].iter().find(is_same)?, second))
+        })
+    }
+
+    /// Says why the message of `arrow` that arrived at `earlier` arrived again at `event`.
+    fn duplicate(&self, arrow: usize, (earlier, event): (EventId, EventId)) -> Option<Cause> {
         let trace = self.run.trace;
-        let arrow = self.run.plan.received_by(step)?;
-        let first = trace.message(self.run.occurrences[step][0])?;
+        let first = trace.message(earlier)?;
         let second = trace.message(event)?;
         let what = self.message(arrow);
         // The extra message may have overtaken the original.
@@ -80,8 +99,7 @@ impl Narrator<'_> {
         if let Some(message) = extra(&|it| !self.run.transmissions[arrow].contains(&it)) {
             Some(Cause { clause: say!("drawing.replayed", what), message })
         } else if first == second {
-            let is_resent =
-                [self.run.occurrences[step][0], event].iter().any(|it| defended::receives_resend(trace, *it));
+            let is_resent = [earlier, event].iter().any(|it| defended::receives_resend(trace, *it));
             let clause = if !is_resent && self.is_personal(arrow) {
                 let send = self.run.plan.arrows[arrow].send;
                 say!("drawing.repeated-by", node = self.node_of(send), what = self.step(send))
@@ -100,26 +118,25 @@ impl Narrator<'_> {
 
     /// Returns each receive that happened again, with the cause, earliest first.
     pub(super) fn duplicates(&self) -> Vec<(usize, Cause)> {
-        let seconds = self.run.steps().filter_map(|it| Some((*self.run.occurrences[it].get(1)?, it)));
-        let mut seconds = Vec::from_iter(seconds);
-        seconds.sort_unstable();
-        seconds.into_iter().filter_map(|(event, step)| Some((step, self.duplicate(step, event)?))).collect()
+        let mut all = Vec::from_iter(self.run.steps().filter_map(|step| {
+            let arrow = self.run.plan.received_by(step)?;
+            let arrivals = self.first_duplicate(arrow, &self.run.occurrences[step])?;
+            Some((arrivals.1, step, self.duplicate(arrow, arrivals)?))
+        }));
+        all.order_by_key(|(event, ..)| *event);
+        all.into_iter().map(|(_, step, cause)| (step, cause)).collect()
     }
 
     /// Returns the receive whose duplicate has caused the occurrence of `step` with the index `nth`.
     fn origin(&self, step: usize, nth: usize) -> Option<usize> {
-        let (plan, trace) = (self.run.plan, self.run.trace);
+        let plan = self.run.plan;
         let Some(arrow) = plan.received_by(step) else { return self.origin(self.trigger(step, nth)?, nth) };
-        // The sender has sent one of these for each occurrence of its own step.
-        let originals = || self.run.transmissions[arrow].iter().filter(|it| !trace.is_retry(**it));
-        let mut sends = Vec::new();
-        for event in self.run.occurrences[step].get(..=nth)? {
-            match originals().position(|it| Some(*it) == trace.message(*event)) {
-                Some(send) if !sends.contains(&send) => sends.push(send),
-                _ => return Some(step),
-            }
+        let arrivals = self.run.occurrences[step].get(..=nth)?;
+        if self.first_duplicate(arrow, arrivals).is_some() {
+            return Some(step);
         }
-        self.origin(plan.arrows[arrow].send, sends.into_iter().max()?)
+        let send = arrivals.iter().filter_map(|it| self.send_index(arrow, *it)).max()?;
+        self.origin(plan.arrows[arrow].send, send)
     }
 
     /// Returns the receive that has started the occurrence of a send or local `step` with the index `nth`.
@@ -169,7 +186,35 @@ impl Narrator<'_> {
             list.push(self.as_a_result(receive, &cause, step, &effect));
         }
         sentences.append(&mut minor);
+        // Each arrival of a message that is drawn as duplicated is a step of its own.
+        sentences.dedup();
         sentences
+    }
+
+    /// Explains why the retries of a request have not made up for the missing receive `step`, if a node on the way
+    /// has discarded them as duplicates.
+    pub(super) fn discarded_retry(&self, step: usize) -> Option<Sentence> {
+        let (plan, causes) = (self.run.plan, self.causes(step));
+        causes.iter().rev().filter(|_| self.run.deduplicates).find_map(|&request| {
+            let receive = *plan.arrows[request].receives.first()?;
+            let is_retry =
+                |it: &&EventId| self.run.trace.message(**it).is_some_and(|it| self.run.trace.is_retry(it));
+            let arrival = *self.run.occurrences[receive].iter().skip(1).find(is_retry)?;
+            let mut sends = causes.iter().map(|it| plan.arrows[*it].send);
+            let forward = sends.find(|it| plan.block(receive).actions.contains(it))?;
+            let is_stuck = self.run.occurrences[forward].len() == 1
+                && !self.is_retried(forward)
+                && !self.has_happened(plan.answer(request)?);
+            let send = plan.arrows[request].send;
+            let text = say!(
+                "drawing.retry-discarded",
+                from = self.node_of(send),
+                what = self.step(send),
+                node = self.node_of(receive),
+                forward = self.step(forward)
+            );
+            is_stuck.then_some(Sentence { text, subject: Selection::Event(arrival) })
+        })
     }
 
     /// Returns whether `step` is a send whose message has been retried.
