@@ -19,7 +19,7 @@ pub(super) struct SearchArgs {
     /// Break only this property of a protocol, given by its name or id
     #[arg(long, value_name = "NAME")]
     property: Option<String>,
-    /// Stop searching a protocol after this many runs (default: the protocol's own limit)
+    /// Stop searching a protocol after this many runs (default: depends on the protocol and the run's length)
     #[arg(long, value_name = "N", allow_negative_numbers = true)]
     runs: Option<String>,
     #[command(flatten)]
@@ -57,8 +57,13 @@ impl SearchArgs {
             return self.check_protocol();
         }
         if self.property.is_some() || self.runs.is_some() {
-            let why = "--property and --runs apply only to a protocol, such as paxos; leave them out";
-            return Err(CliError::Refused(why.to_owned()));
+            let namesake = self.scene.as_deref().and_then(lightcone_course::protocols::heading);
+            let (example, remedy) = match namesake {
+                Some(heading) => (protocols::name(heading), "search that instead, or leave them out"),
+                None => ("paxos".to_owned(), "leave them out"),
+            };
+            let why = format!("--property and --runs apply only to a protocol, such as {example}; {remedy}");
+            return Err(CliError::Refused(why));
         }
         let Self { scene, settings, seed, turns, json, svg, all_steps, orders, moves, prove, .. } = self;
         scene.as_deref().map_or(Ok(()), search::check_scene)?;

@@ -127,7 +127,7 @@ impl ProtocolSearch {
         let (mut search, mut waiting) = (Search::new(&self.question), Waiting::new(err));
         while !search.is_over() && !cancel::was_asked() {
             let first = search.attempts();
-            let end = (first + first.clamp(FIRST_BATCH, MAX_BATCH)).min(self.question.budget);
+            let end = (first + first.clamp(FIRST_BATCH, MAX_BATCH)).min(search.limit());
             for attempt in attempts(&self.question, first, end) {
                 if !search.is_over() {
                     search.take(attempt);
@@ -136,8 +136,9 @@ impl ProtocolSearch {
                     search.advance();
                 }
             }
-            let [done, all] = [search.attempts(), self.question.budget].map(thousands);
-            waiting.report_progress(|_| format!("{done} of at most {all} runs"));
+            let [done, all] = [search.attempts(), search.limit()].map(thousands);
+            let goal = search::progress(search.goal());
+            waiting.report_progress(|_| format!("{goal} {done} of at most {all} runs"));
         }
         waiting.end();
         search

@@ -5,7 +5,9 @@
 //! not depend on how many threads make the attempts.
 
 mod attempts;
+mod budget;
 mod judge;
+mod own_run;
 mod plan;
 mod player;
 mod shrinking;
@@ -13,14 +15,18 @@ mod shrinking;
 use std::sync::Arc;
 
 use lightcone_engine::base::Seed;
+use lightcone_engine::sim::Act;
 
 use self::attempts::Attempts;
+pub use self::budget::fitted_budget;
 use self::judge::{Failing, Judge};
+use self::own_run::OwnRun;
+pub use self::own_run::Stall;
 use self::plan::fault_count;
 use self::shrinking::Shrinking;
 use super::Protocol;
 use super::rules::Safeguard;
-use super::task::ProtocolTask;
+use super::task::{FaultKind, ProtocolTask};
 use crate::scenes::RunSpec;
 
 /// The share of the budget that is spent on finding a smaller run, once one with three faults or more is known.
@@ -53,6 +59,13 @@ impl Question {
     pub fn counts_overrulings(&self) -> bool {
         self.struck.iter().all(|it| it.setting().is_none())
     }
+
+    /// Returns whether `run` has faults or deliveries by hand, which the attempts leave out.
+    pub fn leaves_out_actions(&self) -> bool {
+        let is_kept =
+            |act: &Act| matches!(act, Act::Order { .. } | Act::Timeout(_) | Act::Idle(_) | Act::Wait(_));
+        !self.run.tape.actions().iter().all(|it| is_kept(&it.act))
+    }
 }
 
 /// A run that fails.
@@ -66,6 +79,8 @@ pub struct Failure {
     pub is_blocked: bool,
     /// The number of faults, without repairs and commands.
     pub faults: usize,
+    /// Whether this is the user's run with its own faults, because no attempt has failed.
+    pub is_own: bool,
     /// Whether the search has added any action, if only a command.
     pub has_added_action: bool,
     /// Whether every single action was tried, and the property survived each.
@@ -91,6 +106,21 @@ pub struct Tried {
     pub stalled: u64,
     /// The runs that do not count as failures, because their violation is harmless and any property was asked for.
     pub harmless: u64,
+    /// Why the user's own run does not count as a failure, although it is blocked.
+    pub own_stall: Option<Stall>,
+}
+
+/// What a search in progress is looking for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Goal {
+    /// Any failure.
+    Any,
+    /// A failure without the faults of the user's run, which fails itself.
+    WithoutOwnFaults,
+    /// A failure that the struck safeguards cause. The one that has been found has another cause.
+    Blamed,
+    /// A smaller failure than the one that has been found.
+    Smaller,
 }
 
 /// The result of one attempt.
@@ -133,15 +163,20 @@ pub struct Search {
     unmet_in_singles: Vec<&'static str>,
     shrinking: Option<Shrinking>,
     best: Option<Failing>,
+    /// How the user's own run fails, which is the result unless an attempt fails too.
+    own: Option<Failing>,
 }
 
 impl Search {
     /// Starts a search.
     pub fn new(question: &Question) -> Self {
+        let worker = Worker::new(question);
+        let OwnRun { failing: own, stall: own_stall } = OwnRun::of(&worker.judge);
         Self {
-            worker: Worker::new(question),
+            worker,
+            own,
             limit: question.budget,
-            tried: Tried::default(),
+            tried: Tried { own_stall, ..Tried::default() },
             unmet_in_singles: Vec::new(),
             shrinking: None,
             best: None,
@@ -166,6 +201,20 @@ impl Search {
     /// Returns what the search has tried so far.
     pub const fn tried(&self) -> Tried {
         self.tried
+    }
+
+    /// Returns what the search is still looking for.
+    pub fn goal(&self) -> Goal {
+        match self.found() {
+            Some(failing) if self.is_wanted(failing) => Goal::Smaller,
+            Some(_) => Goal::Blamed,
+            None if self.own.is_some() => Goal::WithoutOwnFaults,
+            None => Goal::Any,
+        }
+    }
+
+    fn found(&self) -> Option<&Failing> {
+        self.best.as_ref().or(self.shrinking.as_ref().map(|it| &it.smallest))
     }
 
     /// Returns whether the search has ended.
@@ -218,7 +267,10 @@ impl Search {
 
     fn keep(&mut self, failing: Failing) {
         let rank = |it: &Failing| (!it.is_due_to_struck_rule, fault_count(&it.plan), it.plan.len());
-        if self.is_wanted(&failing) {
+        // A run that fails without any action is reported at once, whatever has caused that.
+        if failing.plan.is_empty() {
+            self.limit = self.attempts();
+        } else if self.is_wanted(&failing) {
             let (question, faults) = (self.question(), fault_count(&failing.plan));
             let more = match &question.task {
                 Some(task) if faults >= task.target => question.budget,
@@ -235,15 +287,21 @@ impl Search {
 
     /// Returns the smallest failing run so far.
     pub fn failure(&self) -> Option<Failure> {
-        let best = self.best.as_ref().or(self.shrinking.as_ref().map(|it| &it.smallest))?;
+        let (best, is_own) = (self.found().or(self.own.as_ref())?, self.found().is_none());
         let judge = &self.worker.judge;
-        let run = judge.player.lab_run(&judge.player.replay(&best.plan));
+        let (run, faults) = if is_own {
+            let run = &judge.question.run;
+            (run.clone(), run.tape.actions().iter().filter_map(|it| FaultKind::of(&it.act)).count())
+        } else {
+            (judge.player.lab_run(&judge.player.replay(&best.plan)), fault_count(&best.plan))
+        };
         let restored = judge.restored_properties(&run).unwrap_or_default();
         Some(Failure {
             run,
             property: best.property,
             is_blocked: best.is_blocked,
-            faults: fault_count(&best.plan),
+            faults,
+            is_own,
             has_added_action: !best.plan.is_empty(),
             survives_singles: self.tried.has_all_singles && !self.unmet_in_singles.contains(&best.property),
             is_due_to_struck_rule: best.is_due_to_struck_rule,

@@ -46,5 +46,6 @@ fn options_that_do_not_apply_are_refused() {
     assert_rejected(&["search", "paxos", "--property", "speed"], &["choose one of paxos-agreement"]);
     assert_rejected(&["search", "paxos", "--runs", "0"], &["at least 1 run"]);
     assert_rejected(&["search", "ghost", "--runs", "5"], &["apply only to a protocol"]);
+    assert_rejected(&["search", "raft", "--runs", "5"], &["such as raft-protocol"]);
     assert_rejected(&["search", "--link", "#play"], &["not the address of a protocol"]);
 }

@@ -2,11 +2,12 @@
 
 use lightcone_app::lab::protocol::{self, edits};
 use lightcone_app::lab::search::{self, request};
-use lightcone_app::lab::{pin, safeguards, scenario, undo};
+use lightcone_app::lab::{address, pin, safeguards, scenario, undo};
+use lightcone_app::route::Route;
 use lightcone_app::task_link::draft;
 use lightcone_app::task_link::smaller::Smaller;
 use lightcone_app::{Model, Msg};
-use lightcone_course::protocols::search::{Question, Search};
+use lightcone_course::protocols::search::{Attempt, Goal, Question, Search};
 use lightcone_course::scenes;
 use lightcone_engine::sim::EventKind;
 
@@ -58,7 +59,7 @@ fn found_run_is_one_undo_step_and_opens_at_its_failure_with_a_comparison() {
     assert_eq!(
         find(&mut model, Some("paxos-agreement"), 400),
         "Found a small run that violates Agreement by adding one fault. With the struck rule restored, the same \
-         actions do not break it. The starting run's faults and deliveries by hand were left out."
+         actions do not break it. The starting run’s faults and deliveries by hand were left out."
     );
     assert_eq!(request::report(&model).expect("a report").actions.len(), 1);
     assert!(protocol::is_at_verdict(&model) && protocol::properties(&model)[0].is_violated());
@@ -116,6 +117,81 @@ fn safeguard_that_is_a_setting_is_blamed_too() {
         "{summary}"
     );
     assert!(safeguards::notice(&model).offers_comparison);
+}
+
+fn visited(address: &str) -> Model {
+    let mut model = Model::new(scenes::OPENING);
+    address::open(&mut model, &Route::protocol_in(address.trim()).expect("an address")).expect("a run");
+    model
+}
+
+#[test]
+fn run_that_fails_without_a_fault_is_reported_at_once_whatever_is_struck() {
+    let mut model = visited(include_str!("search/impossible-logs-and-a-strike.txt"));
+    request::start(&mut model, None);
+    let search = searched(&model, 30);
+    assert_eq!(search.attempts(), 1);
+    assert!(search.failure().is_some_and(|it| !it.has_added_action && !it.is_due_to_struck_rule));
+}
+
+#[test]
+fn search_says_that_it_has_a_failure_while_it_looks_for_one_that_the_strike_causes() {
+    let mut model = opened("lease", Some("save-fence"));
+    request::start(&mut model, Some("lease-one-holder"));
+    let mut search = Search::new(&search::asked(&model).expect("a question"));
+    while search.goal() == Goal::Any && !search.is_over() {
+        search.advance();
+    }
+    assert_eq!(search.goal(), Goal::Blamed);
+    let pending = request::pending(&model).expect("a request");
+    search::finish(&mut model, pending, &search);
+    assert!(!search.is_over() && request::report(&model).expect("a report").is_found);
+}
+
+#[test]
+fn run_that_fails_through_its_own_faults_is_kept_if_no_other_is_found() {
+    let mut model = visited("#home/two-phase-commit/scenario=abort-alone");
+    let own = model.spec().tape;
+    request::start(&mut model, None);
+    assert_eq!(Search::new(&search::asked(&model).expect("a question")).goal(), Goal::WithoutOwnFaults);
+    let summary = find(&mut model, Some("commit-agreement"), 1);
+    assert!(
+        summary.starts_with("This run already violates Agreement. Found no failure without"),
+        "{summary}"
+    );
+    assert!(request::report(&model).expect("a report").is_found);
+    assert_eq!(model.spec().tape, own);
+}
+
+#[test]
+fn search_explains_why_a_blocked_scenario_does_not_count() {
+    let mut model = visited("#home/two-phase-commit/scenario=coordinator-crashes");
+    assert_eq!(
+        find(&mut model, Some("commit-termination"), 1),
+        "This run blocks Termination, but leaves Coordinator crashed. The protocol does not claim to tolerate that, so \
+         such runs do not count. Found no other failure in 1 run with at most one action and 0 random runs. This is no \
+         proof. The starting run’s faults and deliveries by hand were left out."
+    );
+}
+
+#[test]
+#[ignore = "slow"]
+fn long_run_gets_a_small_budget_that_still_has_random_runs() {
+    let budget = |model: &mut Model| {
+        request::start(model, None);
+        search::asked(model).expect("a question").budget
+    };
+    assert_eq!(budget(&mut opened("causal-broadcast", None)), 40_000);
+    let mut long = visited(include_str!("search/many-broadcasts.txt"));
+    let fitted = budget(&mut long);
+    assert!((100..2_000).contains(&fitted), "{fitted}");
+    // Only the kinds of attempt matter here, so none is simulated.
+    let mut search = Search::new(&search::asked(&long).expect("a question"));
+    while !search.is_over() {
+        search.take(Attempt::default());
+    }
+    let tried = search.tried();
+    assert!(tried.random > tried.single && !tried.has_all_singles, "{tried:?}");
 }
 
 #[test]

@@ -7,7 +7,7 @@ pub mod request;
 use std::sync::Arc;
 
 use lightcone_course::protocols::Protocol;
-use lightcone_course::protocols::search::{Failure, Question, Search, Tried};
+use lightcone_course::protocols::search::{Failure, Goal, Question, Search, Stall, Tried, fitted_budget};
 use lightcone_course::scenes::RunSpec;
 use lightcone_diagram::words::{carried, without_margin};
 use lightcone_engine::base::{Duration, NodeId, Seed};
@@ -20,15 +20,15 @@ pub use crate::state::lab::search::{Report, Request};
 use crate::state::titles;
 use crate::{Model, message_named};
 
-/// Returns the question whether `run` can fail, with the protocol's default budget.
+/// Returns the question whether `run` can fail, with the protocol's default budget fitted to the run's length.
 pub fn question(protocol: &Arc<Protocol>, run: RunSpec, property: Option<&'static str>) -> Question {
     Question {
         protocol: Arc::clone(protocol),
         struck: safeguards::struck_in(protocol, &run),
+        budget: fitted_budget(protocol, &run, protocol.aim.search_runs()),
         run,
         property,
         seed: Seed(1),
-        budget: protocol.aim.search_runs(),
         restore: safeguards::restored_run,
         task: None,
     }
@@ -70,6 +70,16 @@ pub fn finish(model: &mut Model, request: Request, search: &Search) {
     }
 }
 
+/// Says what a search in progress has found so far, and what it is looking for.
+pub fn progress(goal: Goal) -> &'static str {
+    match goal {
+        Goal::Any => say!("find.running"),
+        Goal::WithoutOwnFaults => say!("find.running-own"),
+        Goal::Blamed => say!("find.running-blamed"),
+        Goal::Smaller => say!("find.running-smaller"),
+    }
+}
+
 /// Says what a search has found, or else what it has tried.
 pub fn summary(question: &Question, failure: Option<&Failure>, tried: Tried) -> String {
     let mut sentences = match failure {
@@ -85,9 +95,7 @@ pub fn summary(question: &Question, failure: Option<&Failure>, tried: Tried) -> 
     } else if failure.is_some_and(|it| it.fails_when_restored) {
         sentences.push(say!("find.not-blamed", rules));
     }
-    let is_kept =
-        |act: &Act| matches!(act, Act::Order { .. } | Act::Timeout(_) | Act::Idle(_) | Act::Wait(_));
-    if !question.run.tape.actions().iter().all(|it| is_kept(&it.act)) {
+    if question.leaves_out_actions() && failure.is_none_or(|it| !it.is_own) {
         sentences.push(say!("find.left-out").to_owned());
     }
     sentences.join(" ")
@@ -96,6 +104,9 @@ pub fn summary(question: &Question, failure: Option<&Failure>, tried: Tried) -> 
 fn found(question: &Question, failure: &Failure, tried: Tried) -> Vec<String> {
     let name = property_name(&question.protocol, failure.property);
     let breaks = if failure.is_blocked { say!("find.blocks", name) } else { say!("find.violates", name) };
+    if failure.is_own {
+        return vec![say!("find.only-own", breaks, runs = runs(tried))];
+    }
     let mut sentences = vec![match failure.faults {
         0 if failure.has_added_action => say!("find.only-commands", breaks),
         0 => say!("find.no-action", breaks),
@@ -109,18 +120,40 @@ fn found(question: &Question, failure: &Failure, tried: Tried) -> Vec<String> {
 }
 
 fn not_found(question: &Question, tried: Tried) -> Vec<String> {
-    let (single, random) = (thousands(tried.single), thousands(tried.random));
-    let mut sentences = vec![match question.property {
-        Some(id) => say!("find.none-of", name = property_name(&question.protocol, id), single, random),
-        None => say!("find.none", single, random),
-    }];
-    if tried.stalled > 0 {
+    let mut sentences = Vec::from_iter(tried.own_stall.map(|stall| own_stall(question, stall)));
+    let runs = runs(tried);
+    sentences.push(match question.property {
+        _ if tried.own_stall.is_some() => say!("find.no-other", runs),
+        Some(id) => say!("find.no-failure-of", name = property_name(&question.protocol, id), runs),
+        None => say!("find.no-failure", runs),
+    });
+    if tried.stalled > 0 && tried.own_stall.is_none() {
         sentences.push(say!("find.stalled").to_owned());
     }
     if tried.harmless > 0 {
         sentences.push(say!("find.harmless").to_owned());
     }
     sentences
+}
+
+fn own_stall(question: &Question, Stall { property, crashed }: Stall) -> String {
+    let (name, start) = (property_name(&question.protocol, property), question.run.start());
+    let down = NodeId::first(start.trace().nodes()).filter(|node| (crashed >> node.0) & 1 == 1);
+    let nodes = titles::listed(&Vec::from_iter(down.map(|node| start.trace().shown_name(node))));
+    if crashed == 0 { say!("find.own-cut-off", name) } else { say!("find.own-crashed", name, nodes) }
+}
+
+/// Counts the runs of each kind.
+fn runs(tried: Tried) -> String {
+    let single = match tried.single {
+        1 => say!("find.single-run").to_owned(),
+        n => say!("find.single-runs", n = thousands(n)),
+    };
+    let random = match tried.random {
+        1 => say!("find.random-run").to_owned(),
+        n => say!("find.random-runs", n = thousands(n)),
+    };
+    titles::listed(&[single.as_str(), random.as_str()])
 }
 
 fn property_name(protocol: &Protocol, id: &'static str) -> &'static str {

@@ -3,9 +3,9 @@
 use lightcone_engine::base::{Cause, Chance, Draw, Duration, NodeId, Seed};
 use lightcone_engine::sim::Act;
 
-use super::Question;
 use super::plan::{Move, Site, What, mix};
 use super::player::{Played, Player};
+use super::{Question, budget};
 use crate::protocols::task::FaultKind;
 
 /// The kinds of action on a message, and after a turn, each as often as it should be drawn.
@@ -18,8 +18,8 @@ const AFTER_TURN: &[Kind] = {
 /// The deadline is divided by this for a crash that ends before anybody notices it.
 const BRIEF: u64 = 400;
 
-/// The most single actions that are tried. A long run has more, which would leave no budget for combinations.
-const MAX_SINGLES: usize = 5_000;
+/// The most single actions that are tried on a run of the usual length. More would leave no budget for combinations.
+const MAX_SINGLES: u64 = 5_000;
 
 #[derive(Clone, Copy)]
 enum Kind {
@@ -62,7 +62,7 @@ pub(super) struct Attempts {
     allowed: Vec<FaultKind>,
     /// The single actions on the user's run, plainest first.
     singles: Vec<Move>,
-    /// Whether there were more than `MAX_SINGLES`.
+    /// Whether those are only a sample.
     pub is_truncated: bool,
 }
 
@@ -79,9 +79,13 @@ impl Attempts {
             singles: Vec::new(),
             is_truncated: false,
         };
-        attempts.singles = attempts.single_actions(&player.replay(&[]).sites);
-        attempts.is_truncated = attempts.singles.len() > MAX_SINGLES;
-        attempts.singles.truncate(MAX_SINGLES);
+        let plain = player.replay(&[]);
+        let all = attempts.single_actions(&plain.sites);
+        let most = budget::fitted(&player.protocol, plain.engine.trace().len(), MAX_SINGLES) as usize;
+        let count = all.len().min(most);
+        // An even sample has every kind of action, in every part of the run.
+        attempts.singles = Vec::from_iter((0..count).map(|nth| all[nth * all.len() / count]));
+        attempts.is_truncated = count < all.len();
         attempts
     }
 

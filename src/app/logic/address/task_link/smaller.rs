@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lightcone_course::protocols::search::{Question, Search};
+use lightcone_course::protocols::search::{Question, Search, fitted_budget};
 use lightcone_course::protocols::task::{Objective, ProtocolTask};
 use lightcone_words::say;
 
@@ -22,7 +22,9 @@ pub struct Smaller {
 impl Smaller {
     /// Starts a short search below the teacher's own number of faults. Returns `None` like [`Self::new`].
     pub fn of_draft(draft: &Draft) -> Option<Self> {
-        Self::new(draft.as_solved()?, RUNS)
+        let task = draft.as_solved()?;
+        let runs = fitted_budget(&task.protocol, &task.start, RUNS);
+        Self::new(task, runs)
     }
 
     /// Starts a search of at most `runs` runs. Returns `None` if the target is 0, or the goal is not a failure.

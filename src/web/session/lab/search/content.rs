@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use lightcone_app::lab::search::{self, Request, request};
 use lightcone_app::matrix::thousands;
-use lightcone_course::protocols::search::Search;
+use lightcone_course::protocols::search::{Goal, Search};
 use lightcone_engine::base::Seed;
 use wasm_bindgen_futures::spawn_local;
 
-use super::close_button;
-use crate::kit::el::{El, el};
+use super::{close_button, leave_focus};
+use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, panic, texts};
@@ -54,23 +54,36 @@ pub(crate) fn progress(page: Page, request: Request) -> Vec<El> {
     }
     // A screen reader would read out every new count.
     let (count, mut slices) = (el("span").attr("aria-hidden", "true"), Slices::new());
-    let text =
-        el("p").attr("data-search", "running").text(say!("searching.running")).text(" ").child(count.clone());
+    let (goal, is_stopped) = (RwSignal::new(Goal::Any), StoredValue::new(false));
+    let says = el("span").text_by(move || search::progress(goal.get()).to_owned());
+    let text = el("p").attr("data-search", "running").child(says).text(" ").child(count.clone());
     spawn_local(async move {
         let mut search = Search::new(&question);
         while !search.is_over() {
             if slices.is_due() {
                 let [done, all] = [search.attempts(), search.limit()].map(thousands);
                 dom::set_text(count.raw(), &say!("searching.count", done, all));
+                if goal.try_get_untracked().is_some_and(|shown| shown != search.goal()) {
+                    goal.set(search.goal());
+                }
                 if !slices.pause().await {
                     return;
+                }
+                if is_stopped.get_value() {
+                    break;
                 }
             }
             search.advance();
         }
         page.act(|model| search::finish(model, request, &search));
     });
-    vec![text, close_button(page, say!("ask.cancel"))]
+    let has_found = move || matches!(goal.get(), Goal::Blamed | Goal::Smaller);
+    let stop = move || {
+        leave_focus();
+        is_stopped.set_value(true);
+    };
+    let show = button("to-why", stop).has_by("hidden", move || !has_found()).text(say!("searching.show"));
+    vec![text, show, close_button(page, say!("ask.cancel")).has_by("hidden", has_found)]
 }
 
 /// Builds the report of the last search.
