@@ -76,8 +76,11 @@ pub(crate) fn with_options(
             return Err(twice("--dial", name));
         }
     }
+    given_disks::fill_promises(&mut settings);
     spec.set(base.overlaid(&settings)).map_err(|bad| CliError::Refused(format!("--assume: {bad}")))?;
-    spec.check_limits().map_err(|bad| CliError::Refused(format!("--dial: {bad}")))?;
+    spec.check_limits()
+        .and_then(|()| spec.check_disks())
+        .map_err(|bad| CliError::Refused(format!("--dial: {bad}")))?;
     Ok(spec)
 }
 
@@ -142,7 +145,8 @@ fn dial_value<'t>(spec: &RunSpec, text: &'t str) -> Result<(&'t str, i64), CliEr
         )));
     };
     if given_disks::node_of(name).or(struck::safeguard_of(name)).is_some() {
-        let parsed = spec.find_dial(name).and_then(|(owner, dial)| given_disks::parse(dial, owner, value));
+        let parsed =
+            spec.find_dial(name).and_then(|(owner, dial)| given_disks::parse_typed(dial, owner, value));
         return parsed
             .map(|number| (name, number))
             .map_err(|bad| CliError::Refused(format!("--dial: {bad}")));

@@ -2,7 +2,7 @@
 //!
 //! The owner of such a dial is `start.NODE`. Every field's default, 0, stands for an unused disk.
 
-use lightcone_engine::sim::{BadSetting, Dial, DialChoice, Unit};
+use lightcone_engine::sim::{BadSetting, Dial, DialChoice, Settings, Unit};
 use lightcone_words::say;
 
 use super::{Dials, RunSpec};
@@ -31,7 +31,8 @@ pub static VOTE: Dial = Dial::choice(
     ],
     "none",
 );
-static PROMISED: Dial = number("promised", say!("disk.promised"), 99);
+/// The highest ballot that a Paxos acceptor has promised.
+pub static PROMISED: Dial = number("promised", say!("disk.promised"), 99);
 /// The ballot that a Paxos acceptor has accepted last.
 pub static ACCEPTED: Dial = number("accepted", say!("disk.accepted"), 99);
 /// The value of that ballot.
@@ -53,18 +54,31 @@ pub struct Disks {
     scene: &'static str,
     /// The IDs of the nodes that have such a disk. A run may lack some of them.
     pub nodes: &'static [&'static str],
+    /// The full name of the dial that sets how many of those nodes a run has.
+    pub count: &'static str,
     /// The fields of each disk.
     pub fields: &'static [&'static Dial],
 }
 
 static ALL: [Disks; 3] = [
-    Disks { scene: "raft", nodes: &["S1", "S2", "S3", "S4", "S5"], fields: &[&LOG, &TERM, &VOTE] },
+    Disks {
+        scene: "raft",
+        nodes: &["S1", "S2", "S3", "S4", "S5"],
+        count: "raft.nodes",
+        fields: &[&LOG, &TERM, &VOTE],
+    },
     Disks {
         scene: "paxos",
         nodes: &["Vega", "Lyra", "Orion", "Draco", "Hydra"],
+        count: "paxos.acceptors",
         fields: &[&PROMISED, &ACCEPTED, &CITY],
     },
-    Disks { scene: "two-questions", nodes: &["M1", "M2", "M3", "M4", "M5"], fields: &[&VERSION, &VALUE] },
+    Disks {
+        scene: "two-questions",
+        nodes: &["M1", "M2", "M3", "M4", "M5"],
+        count: "two-questions.replicas",
+        fields: &[&VERSION, &VALUE],
+    },
 ];
 
 const fn number(id: &'static str, title: &'static str, most: i64) -> Dial {
@@ -109,11 +123,20 @@ pub(super) fn find<'n>(scene: &str, name: &'n str) -> Result<(&'n str, &'static 
     }
 }
 
+/// Parses a stored value like [`parse_typed`], but also accepts `0`, as which an empty log is stored.
+///
+/// # Errors
+/// Fails like [`parse_typed`].
+pub fn parse(dial: &Dial, owner: &str, text: &str) -> Result<i64, BadSetting> {
+    let is_empty_log = std::ptr::eq(dial, &raw const LOG) && text.trim_matches(is_separator) == "0";
+    if is_empty_log { Ok(0) } else { parse_typed(dial, owner, text) }
+}
+
 /// Parses a value like [`Dial::parse`], but reads a log with [`parse_log`].
 ///
 /// # Errors
 /// Fails if `text` is invalid. The message names the dial, the text and the allowed values.
-pub fn parse(dial: &Dial, owner: &str, text: &str) -> Result<i64, BadSetting> {
+pub fn parse_typed(dial: &Dial, owner: &str, text: &str) -> Result<i64, BadSetting> {
     if !std::ptr::eq(dial, &raw const LOG) {
         return dial.parse(owner, text);
     }
@@ -121,16 +144,12 @@ pub fn parse(dial: &Dial, owner: &str, text: &str) -> Result<i64, BadSetting> {
 }
 
 /// Parses the terms of a log's entries. They are separated by spaces or commas, or else by nothing at all, because a
-/// phone's number pad has only digits. An empty text and `0` stand for the empty log.
+/// phone's number pad has only digits. An empty text stands for the empty log.
 ///
 /// # Errors
 /// Fails with the reason and the remedy, which have no full stop.
 pub fn parse_log(text: &str) -> Result<i64, String> {
-    let is_separator = |it: char| it == ',' || it.is_whitespace();
     let text = text.trim_matches(is_separator);
-    if text == "0" {
-        return Ok(0);
-    }
     let (is_separated, mut log) = (text.contains(is_separator), 0);
     for word in text.split(is_separator) {
         if is_separated && word.len() > 1 || !word.bytes().all(|digit| matches!(digit, b'1'..=b'9')) {
@@ -144,6 +163,21 @@ pub fn parse_log(text: &str) -> Result<i64, String> {
         }
     }
     Ok(log)
+}
+
+fn is_separator(it: char) -> bool {
+    it == ',' || it.is_whitespace()
+}
+
+/// Gives each Paxos acceptor whose promise `settings` omit the ballot that it has accepted.
+///
+/// Call this on the settings that a user has written. A stored run that omits a promise has none.
+pub fn fill_promises(settings: &mut Settings) {
+    for (name, ballot) in settings.dials.clone() {
+        if let Some(node) = node_of(&name).filter(|node| ballot > 0 && name == dial_name(node, ACCEPTED.id)) {
+            settings.dials.entry(dial_name(node, PROMISED.id)).or_insert(ballot);
+        }
+    }
 }
 
 /// Formats a value like [`Dial::write`], but puts spaces between the terms of a log.
@@ -169,6 +203,33 @@ impl Dials<'_> {
 }
 
 impl RunSpec {
+    /// Checks that the run uses every field that is given for a disk.
+    ///
+    /// # Errors
+    /// Fails if a disk or a vote names a node that the run lacks, or a Paxos value has no ballot.
+    #[doc(hidden)]
+    pub fn check_disks(&self) -> Result<(), BadSetting> {
+        let Some(disks) = of_scene(self.scene.id).filter(|_| self.dials().has_given_disks()) else {
+            return Ok(());
+        };
+        let present = self.setup().nodes;
+        for (name, &value) in &self.settings().dials {
+            let Some(owner) = node_of(name) else { continue };
+            let is = |field: &Dial| value != 0 && *name == dial_name(owner, field.id);
+            let named = [Some(owner.to_owned()), is(&VOTE).then(|| VOTE.write(value))];
+            if let Some(node) = named.iter().flatten().find(|id| present.iter().all(|it| it.name != **id)) {
+                let (count, n) = (disks.count, disks.nodes.len());
+                return Err(BadSetting(say!("refused.absent-disk", name, node, count, n)));
+            }
+            let has_ballot = self.dials().given(owner, ACCEPTED.id) > Some(0);
+            if disks.fields.contains(&&CITY) && is(&CITY) && !has_ballot {
+                let ballot = dial_name(owner, ACCEPTED.id);
+                return Err(BadSetting(say!("refused.value-without-ballot", name, ballot)));
+            }
+        }
+        Ok(())
+    }
+
     /// Removes the disks of the nodes that the run does not have, and the votes for those nodes.
     pub fn drop_absent_disks(&mut self) {
         let (nodes, mut settings) = (self.setup().nodes, self.settings().clone());

@@ -138,6 +138,9 @@ impl RunSpec {
             let value = given_disks::parse(dial, owner, value)?;
             self.settings.dials.insert((*name).to_owned(), value);
         }
+        if dials.iter().any(|(name, _)| given_disks::node_of(name).is_some()) {
+            given_disks::fill_promises(&mut self.settings);
+        }
         Ok(self)
     }
 

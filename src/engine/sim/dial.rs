@@ -180,7 +180,9 @@ impl Dial {
         let named = self.choices.iter().position(is_it).map(|i| i as i64);
         let value = named.or_else(|| text.parse().ok());
         value.filter(|v| (self.least..=self.most).contains(v)).ok_or_else(|| {
-            let way_out = if self.choices.is_empty() {
+            let way_out = if self.unit == Unit::Count {
+                say!("refused.choose-count", least = self.least, most = self.most)
+            } else if self.choices.is_empty() {
                 say!("refused.choose-number", least = self.least, most = self.most, range = self.range())
             } else {
                 let ids: Vec<&str> = self.choices.iter().map(|choice| choice.id).collect();

@@ -4,10 +4,10 @@ use lightcone_app::lab::pin::PinnedRun;
 use lightcone_app::lab::protocol::empty;
 use lightcone_app::lab::{address, disks, protocol, undo};
 use lightcone_app::route::Route;
-use lightcone_app::{CompareTarget, Comparing, Model, Msg, export, lesson_file, restore, save};
-use lightcone_course::scenes;
+use lightcone_app::{CompareTarget, Comparing, Link, Model, Msg, export, lesson_file, restore, save};
+use lightcone_course::{protocols, scenes};
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::Act;
+use lightcone_engine::sim::{Act, EventKind};
 
 use super::task_links::opened_task;
 
@@ -67,10 +67,96 @@ fn logs_of_figure_7_are_possible_and_a_falling_term_is_not() {
     assert!(disks::is_editable(&model, VEGA));
     let logs = ["1114455666", "111445566", "1114", "111445566677", "11122233333"];
     edit(&mut model, &Vec::from_iter(logs.into_iter().enumerate().map(|(row, log)| (row, 0, log)))).unwrap();
-    assert_eq!(disks::note(&model).unwrap(), "From a state that you set.");
+    assert_eq!(
+        disks::note(&model).unwrap(),
+        "From a state that you set. No check rules it out, but it may still be unreachable."
+    );
     edit(&mut model, &[(2, 0, "1 1 4 1")]).unwrap();
     let note = disks::note(&model).unwrap();
     assert!(note.contains("It is impossible. Terms never fall along a log, but Orion"), "{note}");
+}
+
+#[test]
+fn first_edit_of_a_prepared_run_waits_for_the_users_election() {
+    let mut model = lab("raft");
+    set_servers(&mut model, "5");
+    let logs = ["1123", "112", "112222", "11233", "11"];
+    edit(&mut model, &Vec::from_iter(logs.into_iter().enumerate().map(|(row, log)| (row, 0, log)))).unwrap();
+    assert!(empty::is_on(&model) && model.position().turn == 0 && model.status.contains("“Prepared run”"));
+    model.dispatch(Msg::Act(Act::Timeout(NodeId(1))));
+    model.dispatch(Msg::ToEnd);
+    let trace = model.trace();
+    let kinds = Vec::from_iter(trace.events().map(|it| trace.kind(it)));
+    assert!(
+        kinds.contains(&EventKind::Receive) && !kinds.contains(&EventKind::Decide),
+        "Lyra asks, and loses"
+    );
+
+    empty::set(&mut model, false);
+    edit(&mut model, &[(4, 0, "1")]).unwrap();
+    assert!(!empty::is_on(&model) && model.position().turn == 0);
+}
+
+#[test]
+fn form_names_the_setting_that_adds_rows() {
+    let mut model = lab("raft");
+    assert!(disks::form(&model).unwrap().hint.ends_with("first change the setting “Servers”."));
+    set_servers(&mut model, "5");
+    assert!(!disks::form(&model).unwrap().hint.contains("Servers"));
+}
+
+#[test]
+fn omitted_promise_is_the_accepted_ballot() {
+    let mut model = lab("paxos");
+    edit(&mut model, &[(0, 1, "1"), (0, 2, "Rome"), (1, 0, "0"), (1, 1, "1"), (1, 2, "Rome")]).unwrap();
+    assert_eq!(
+        given(&model),
+        ["Lyra.accepted=1", "Lyra.value=1", "Vega.accepted=1", "Vega.promised=1", "Vega.value=1"]
+    );
+    let cells = Vec::from_iter(disks::form(&model).unwrap().rows.into_iter().map(|it| it.cells.join("|")));
+    assert_eq!(cells, ["|1|Rome", "0|1|Rome", "||none"]);
+
+    let report = cli(&["paxos", "--dial", "start.Vega.accepted=1", "--dial", "start.Lyra.accepted=1"]);
+    assert!(report.contains("may still be unreachable"), "{report}");
+    assert_eq!(promise_in_task("paxos", "start.Vega.accepted = 2"), Some(2));
+    assert_eq!(promise_in_task("paxos", "start.Vega.promised = 3; start.Vega.accepted = 2"), Some(3));
+}
+
+fn promise_in_task(protocol: &str, set: &str) -> Option<i64> {
+    let block =
+        format!("protocol: {protocol}\nset: {set}\nshows: Agreement breaks\nfaults: at most 2 of crash");
+    let lesson = lesson_file::read("disks.md", &format!("# T\n\n## A\n\n```run\n{block}\n```\n")).unwrap();
+    lesson.steps[0].task.protocol().unwrap().start.settings().dials.get("start.Vega.promised").copied()
+}
+
+#[test]
+fn stored_link_or_task_that_omits_a_promise_has_none() {
+    assert_eq!(promise_in_task("paxos version 1", "start.Vega.accepted = 2"), None);
+    let paxos = protocols::load("paxos").unwrap();
+    let (mut run, mut settings) = (paxos.run.spec.clone(), paxos.run.spec.settings().clone());
+    settings.dials.insert("start.Vega.accepted".to_owned(), 2);
+    run.set(settings).unwrap();
+    let read = Link::parse(&address::link_to_end(&paxos, run).write()).unwrap().spec;
+    assert!(paxos.impossible_start(&read).unwrap().ends_with("has accepted ballot 2 without promising it."));
+}
+
+#[test]
+fn command_line_refuses_a_field_that_the_run_would_ignore() {
+    for (protocol, dial, why) in [
+        ("raft-protocol", "start.S5.log=1", "needs the node S5, which this run lacks; also set raft.nodes=5"),
+        ("raft-protocol", "start.S1.vote=S5", "start.S1.vote needs the node S5"),
+        ("raft-protocol", "start.S1.log=0", "“0” is not a term"),
+        ("raft-protocol", "start.S1.term=1000", "from 0 to 99\n"),
+        ("paxos", "start.Hydra.promised=1", "also set paxos.acceptors=5"),
+        ("paxos", "start.Vega.value=Oslo", "also set start.Vega.accepted"),
+        ("quorum-store", "start.M5.version=1", "also set two-questions.replicas=5"),
+    ] {
+        let report = cli(&[protocol, "--dial", dial]);
+        assert!(report.contains(why) && !report.contains("trace hash"), "{report}");
+    }
+    assert!(
+        cli(&["raft-protocol", "--dial", "start.S5.log=1", "--dial", "raft.nodes=5"]).contains("trace hash")
+    );
 }
 
 #[test]
@@ -83,6 +169,7 @@ fn malformed_cell_is_named_and_changes_nothing() {
             "Log of Lyra: “10” is not a term; write each entry’s term from 1 to 9, as in 1 1 2 3.",
         ),
         ("raft", 0, "1 0 2", "“0” is not a term"),
+        ("raft", 0, "0", "“0” is not a term"),
         ("raft", 0, "1 -2", "“-2” is not a term"),
         ("raft", 0, "1 é", "“é” is not a term"),
         ("raft", 0, "1111111111111111111", "write at most 18 entries"),

@@ -2,15 +2,16 @@
 
 use lightcone_course::protocols::Protocol;
 use lightcone_course::scenes::RunSpec;
-use lightcone_course::scenes::given_disks::{self, ACCEPTED, CITY, Disks, LOG, TERM, VOTE};
-use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::Dial;
+use lightcone_course::scenes::given_disks::{self, ACCEPTED, CITY, Disks, LOG, PROMISED, TERM, VOTE};
+use lightcone_engine::base::{NodeId, TrueTime};
+use lightcone_engine::sim::{Dial, Position};
 use lightcone_words::{say, translate};
 
-use super::protocol;
-use crate::Model;
+use super::pin;
+use super::protocol::{self, empty};
 use crate::state::session::Change;
 use crate::state::titles;
+use crate::{Model, Pace};
 
 /// The disks as a table, with a row for each node.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,7 +21,7 @@ pub struct Form {
     /// The nodes that have an editable disk.
     pub rows: Vec<Row>,
     /// The sentences that say how to fill in the form.
-    pub hint: &'static str,
+    pub hint: String,
 }
 
 /// A field of every disk.
@@ -86,16 +87,31 @@ pub fn form(model: &Model) -> Option<Form> {
         if !disks.nodes.contains(&model.name(node)) {
             continue;
         }
+        let accepted = stored(model.name(node), &ACCEPTED);
         let cell = |field: &&Dial| match stored(model.name(node), field) {
-            value if field.choices.is_empty() && value == empty_value(field, automatic) => String::new(),
+            value if field.choices.is_empty() && value == empty_value(field, automatic, accepted) => {
+                String::new()
+            }
             value => given_disks::write(field, value),
         };
         let cells = disks.fields.iter().map(cell).collect();
         rows.push(Row { node, name: model.shown_name(node).to_owned(), cells });
     }
     let columns = disks.fields.iter().map(|field| column(model, field)).collect();
-    let hint = if disks.fields.contains(&&LOG) { say!("disks.hint-logs") } else { say!("disks.hint") };
-    Some(Form { columns, rows, hint })
+    Some(Form { columns, hint: hint(model, disks, rows.len()), rows })
+}
+
+fn hint(model: &Model, disks: &Disks, nodes: usize) -> String {
+    let fields = match disks.fields {
+        fields if fields.contains(&&LOG) => say!("disks.hint-logs"),
+        fields if fields.contains(&&PROMISED) => say!("disks.hint-ballots"),
+        _ => say!("disks.hint"),
+    };
+    let count = protocol::current(model).and_then(|it| it.settings.iter().find(|it| it.name == disks.count));
+    match count.filter(|_| nodes < disks.nodes.len()) {
+        Some(count) => say!("disks.hint-more", fields, setting = translate(count.title)),
+        None => fields.to_owned(),
+    }
 }
 
 fn column(model: &Model, field: &Dial) -> Column {
@@ -107,7 +123,7 @@ fn column(model: &Model, field: &Dial) -> Column {
     }
     let placeholder = match field {
         _ if *field == LOG => say!("disks.empty-log"),
-        _ if *field == TERM => say!("disks.automatic"),
+        _ if *field == TERM || *field == PROMISED => say!("disks.automatic"),
         _ => "0",
     };
     Column { id: field.id, title: translate(field.title), placeholder, options }
@@ -125,9 +141,13 @@ fn highest_term(logs: impl Iterator<Item = i64>) -> i64 {
 }
 
 /// Returns the value of an empty cell. A term follows the logs of all servers and not only its own, because an entry
-/// can exist only if a majority has reached its term.
-fn empty_value(field: &Dial, highest_term: i64) -> i64 {
-    if *field == TERM { highest_term } else { field.default }
+/// can exist only if a majority has reached its term. A promise is the ballot that the same disk has `accepted`.
+fn empty_value(field: &Dial, highest_term: i64, accepted: i64) -> i64 {
+    match field {
+        _ if *field == TERM => highest_term,
+        _ if *field == PROMISED => accepted,
+        _ => field.default,
+    }
 }
 
 /// Parses a cell. Returns `None` if it is empty.
@@ -141,6 +161,9 @@ fn parse(field: &Dial, text: &str) -> Result<Option<i64>, String> {
 }
 
 /// Starts the run from the disks in `rows`, as one undo step. The user's actions are repeated.
+///
+/// A prepared workload would overwrite the disks before the user could act on them. The first edit of a run without
+/// actions therefore empties it, and any other prepared run is shown at its start. A pinned run stays comparable instead.
 ///
 /// # Errors
 /// Fails, and changes nothing, if a cell is malformed.
@@ -166,9 +189,10 @@ pub fn apply(model: &mut Model, rows: &[Row]) -> Result<(), BadCell> {
     }
     let automatic = highest_term(cells.iter().filter(|it| *it.1 == LOG).filter_map(|it| it.2));
     let (mut settings, mut edited) = (model.session.wanted_settings().clone(), Vec::new());
-    for (disk, field, value) in cells {
+    for &(disk, field, value) in &cells {
+        let ballot = cells.iter().find(|it| it.0.node == disk.node && *it.1 == ACCEPTED).and_then(|it| it.2);
         let name = given_disks::dial_name(model.name(disk.node), field.id);
-        let value = value.unwrap_or_else(|| empty_value(field, automatic));
+        let value = value.unwrap_or_else(|| empty_value(field, automatic, ballot.unwrap_or(0)));
         let before = match value {
             0 => settings.dials.remove(&name),
             _ => settings.dials.insert(name, value),
@@ -177,11 +201,24 @@ pub fn apply(model: &mut Model, rows: &[Row]) -> Result<(), BadCell> {
             edited.push(disk.name.as_str());
         }
     }
-    if !edited.is_empty() {
-        let says = say!("disks.edited", nodes = titles::listed(&edited));
-        model.undo.close_step();
-        model.rerun(settings, Change { says, fault: None, dial: None });
-        model.finish_rerun();
+    if edited.is_empty() {
+        return Ok(());
+    }
+    let mut says = say!("disks.edited", nodes = titles::listed(&edited));
+    let is_prepared = |model: &Model| !empty::is_users(model) && !pin::is_on(model);
+    let is_first = !model.spec().dials().has_given_disks() && model.spec().tape.actions().is_empty();
+    let emptying = protocol::current(model).and_then(|open| open.empty_settings());
+    if let Some(emptying) = emptying.filter(|_| is_first && is_prepared(model) && empty::is_offered(model)) {
+        settings = settings.overlaid(emptying);
+        says = say!("disks.emptied", edit = says);
+    }
+    model.undo.close_step();
+    model.rerun(settings, Change { says, fault: None, dial: None });
+    model.finish_rerun();
+    if is_prepared(model) {
+        model.pace = Pace::Still;
+        model.seek(Position::default());
+        model.session.rest_at(TrueTime::ZERO);
     }
     Ok(())
 }
@@ -208,7 +245,8 @@ pub fn note(model: &Model) -> Option<String> {
     note_on(protocol::current(model)?, model.session.spec(), model.features().is_task)
 }
 
-/// Says who has set the disks of `run`, and names the rule that they break, if any. Returns `None` if no disk is edited.
+/// Says who has set the disks of `run`, and names the rule that they break, or else warns that they may be unreachable.
+/// Returns `None` if no disk is edited.
 pub fn note_on(protocol: &Protocol, run: &RunSpec, is_task: bool) -> Option<String> {
     if !run.dials().has_given_disks() {
         return None;
@@ -216,6 +254,6 @@ pub fn note_on(protocol: &Protocol, run: &RunSpec, is_task: bool) -> Option<Stri
     let origin = if is_task { say!("disks.set-by-task") } else { say!("disks.set-by-you") };
     Some(match protocol.impossible_start(run) {
         Some(rule) => say!("disks.impossible", origin, rule),
-        None => origin.to_owned(),
+        None => say!("disks.unproven", origin),
     })
 }

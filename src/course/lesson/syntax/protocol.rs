@@ -164,6 +164,12 @@ fn run(protocol: &Protocol, lines: &[Line<'_>], keys: &[&str]) -> Result<RunSpec
             }
         }
     }
+    // *Set as task* names the version, and has always omitted exactly the promises that are 0.
+    if !lines.iter().any(|line| line.1 == "protocol" && line.2.contains(" version ")) {
+        let mut filled = run.settings().clone();
+        given_disks::fill_promises(&mut filled);
+        run.set(filled).map_err(|bad| (0, bad.0))?;
+    }
     settings::check_limits(&run, &sets)?;
     if let Some(&(place, _, text)) = lines.iter().find(|line| line.1 == "recorded") {
         if let Some((place, _)) = actions.first() {
@@ -211,6 +217,8 @@ fn apply_setting(protocol: &Protocol, text: &str, run: &mut RunSpec) -> Result<(
         _ => {
             let alone = settings::partial_run(run, &[(0, text)]).map_err(|(_, why)| why)?;
             changed.clone_from(alone.settings());
+            // Another line may give the promise that this one implies.
+            changed.dials.retain(|dial, _| dial == name || given_disks::node_of(dial).is_none());
             if name == "seed" {
                 run.seed = alone.seed;
             }

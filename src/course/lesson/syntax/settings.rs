@@ -108,6 +108,7 @@ pub(in crate::lesson) fn partial_run(own: &RunSpec, sets: &[(usize, &str)]) -> R
     let last = sets.last().map_or(0, |(place, _)| *place);
     let mut run = own.anew();
     run.seed = seed.unwrap_or(run.seed);
+    given_disks::fill_promises(&mut settings);
     run.set(settings).map_err(|bad| (last, bad.0))?;
     acts::add(&mut run, &done)?;
     Ok(run)

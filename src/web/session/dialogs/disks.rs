@@ -58,7 +58,7 @@ pub(crate) fn sheet(page: Page) -> Vec<El> {
         .attrs(&[("id", ERROR_ID), ("role", "alert")])
         .has_by("hidden", move || bad.with(Option::is_none))
         .text_by(move || bad.get().map(|it| it.why).unwrap_or_default());
-    let body = el("div").class("sheet-body").children([el("p").class("muted").text(hint), table, error]);
+    let body = el("div").class("sheet-body").children([el("p").class("muted").text(&hint), table, error]);
     let foot = el("div")
         .class("sheet-foot")
         .child(el("button").class("primary").text(say!("ask.set")))

@@ -225,6 +225,8 @@ fn edited_disk_is_on_the_card_at_time_zero() {
 
 #[test]
 fn impossible_disks_get_the_rule_that_they_break() {
+    const UNELECTABLE: &str = "Lyra's entry 2 has term 3, but that term's leader could not have won 2 votes. All but 1 of \
+         the servers have a more up-to-date log than it had, or cannot have voted for it in that term.";
     let protocol = protocols::load("raft").unwrap();
     for (servers, expected) in [
         (FIGURE_7, ""),
@@ -238,6 +240,12 @@ fn impossible_disks_get_the_rule_that_they_break() {
         ("2:112 2:12 2:1", "but term 2 begins at index 2 in Lyra's log, and at index 3 in Vega's."),
         ("1:1 2:12 1:1", "but Lyra's entry 2 has term 2, which no server other than Lyra has reached."),
         ("2:0:3 1:0 1:0", "but Vega has voted for Orion in term 2, and Orion is in term 1."),
+        ("3:122 3:13 3:122", UNELECTABLE),
+        ("4:122 3:13 3:122", UNELECTABLE),
+        ("3:1:1 3:13 3:1:1", UNELECTABLE),
+        ("3:122 3:13 3:1", ""),
+        // Vega has won term 4, and sent its log to Orion.
+        ("4:122 3:13 4:122", ""),
     ] {
         let sentence = protocol.impossible_start(&spec(&disks(servers))).unwrap_or_default();
         assert!(

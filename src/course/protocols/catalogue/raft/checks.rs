@@ -288,6 +288,7 @@ pub(super) const TABLE: super::Table = super::Table {
         ("logs-mismatch", super::Naming(impossible::mismatched_logs)),
         ("log-term-begins-twice", super::Naming(impossible::two_beginnings)),
         ("log-term-without-majority", super::Naming(impossible::term_without_majority)),
+        ("leader-unelectable", super::Naming(impossible::unelectable_leader)),
         ("vote-ahead", super::Naming(impossible::vote_ahead)),
     ],
 };

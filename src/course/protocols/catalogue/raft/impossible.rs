@@ -1,5 +1,7 @@
 //! Tests the servers' initial disks against invariants of Raft. A state that passes them all may still be unreachable.
 
+use std::cmp::Ordering;
+
 use lightcone_engine::base::NodeId;
 use lightcone_programs::round::majority;
 
@@ -79,6 +81,36 @@ pub(super) fn term_without_majority(run: &Evidence<'_>) -> Option<Values> {
     })
 }
 
+/// Finds the first entry of a term whose leader had only this many possible `voters`, fewer than `needed`.
+pub(super) fn unelectable_leader(run: &Evidence<'_>) -> Option<Values> {
+    find_entry(run, &|it| {
+        let (needed, before) = (majority(it.all.len()), &it.server.log[..it.index]);
+        // The leader's log at its election, in the order in which a voter compares logs.
+        let elected_with = (before.last().map_or(0, |entry| entry.term), before.len());
+        if elected_with.0 >= it.term {
+            return None;
+        }
+        let may_have_later_leader = it.all.iter().filter(|other| other.term > it.term).count() >= needed;
+        let may_have_led = |other: &Replica| {
+            other.term > it.term || other.log.last().is_some_and(|entry| entry.term == it.term)
+        };
+        let may_have_voted = |voter: &Replica| {
+            let end = (voter.log.last().map_or(0, |entry| entry.term), voter.log.len());
+            let is_ahead = end > elected_with && end.0 < it.term;
+            match voter.term.cmp(&it.term) {
+                Ordering::Less => false,
+                Ordering::Equal => !is_ahead && voter.vote.is_none_or(|to| may_have_led(&it.all[to.index()])),
+                // A later leader may have sent it that log after its vote, as in Figure 8 of the Raft paper.
+                Ordering::Greater => !is_ahead || may_have_later_leader,
+            }
+        };
+        let voters =
+            Vec::from_iter(NodeId::first(it.all.len()).filter(|node| may_have_voted(&it.all[node.index()])));
+        (voters.len() < needed)
+            .then(|| vec![("voters", voters.len().to_string()), ("needed", needed.to_string())])
+    })
+}
+
 /// Finds a `server` that has voted in a `term` for an `other`, whose `own` term is lower.
 pub(super) fn vote_ahead(run: &Evidence<'_>) -> Option<Values> {
     let all = &Audit::new(run).replicas;
@@ -98,5 +130,7 @@ pub(super) fn vote_ahead(run: &Evidence<'_>) -> Option<Values> {
 
 /// Returns whether the initial logs break one of the invariants on which Raft's safety rests.
 pub(super) fn has_broken_logs(run: &Evidence<'_>) -> bool {
-    [falling_term, entry_ahead, mismatched_logs, term_without_majority].iter().any(|test| test(run).is_some())
+    [falling_term, entry_ahead, mismatched_logs, term_without_majority, unelectable_leader]
+        .iter()
+        .any(|test| test(run).is_some())
 }

@@ -83,7 +83,8 @@ impl ScriptedRun {
                 "dials must be an object that maps ids to whole numbers, as in { \"thruster.commands\": 1 }",
             )
         })?;
-        let settings = Settings { dials: dials.unwrap_or_default(), ..Settings::default() };
+        let mut settings = Settings { dials: dials.unwrap_or_default(), ..Settings::default() };
+        scenes::given_disks::fill_promises(&mut settings);
         let spec = RunSpec::new(scene, seed, settings, Tape::default())?;
         spec.check_limits()?;
         refuse_sandbox(&spec)?;
