@@ -100,6 +100,45 @@ fn failure_explanation_reports_a_clock_jump_and_the_handler_it_affects() {
     assert!(story.sentences.iter().all(|it| !it.text.to_lowercase().contains("beat")), "{story:#?}");
 }
 
+/// Ada works for a while after the grant, and then releases the lock.
+const WORKER: &str = r#"// nodes: Lock, Ada
+// delay: 10 ms
+#[derive(Clone)]
+enum Message { Ask, Grant, Release }
+#[derive(Default)]
+struct Node { releases: u64 }
+impl Node {
+    fn start(&mut self, net: &mut Net) { if net.me == 1 { net.timer("ask", 10); } }
+    fn timer(&mut self, name: &str, net: &mut Net) {
+        net.send(0, if name == "ask" { Message::Ask } else { Message::Release });
+    }
+    fn message(&mut self, from: usize, message: Message, net: &mut Net) {
+        match message {
+            Message::Ask => net.send(from, Message::Grant),
+            Message::Grant => net.timer("work", 200),
+            Message::Release => self.releases += 1,
+        }
+    }
+}
+fn always(nodes: &[Node]) { assert!(nodes[0].releases == 0, "released"); }
+"#;
+
+#[test]
+fn failure_explanation_traces_a_timeout_back_to_the_handler_that_set_the_timer() {
+    let story = sandbox::story(&finish(&spec(WORKER)), None);
+    assert_eq!(
+        Vec::from_iter(story.sentences.iter().map(|it| &*it.text)),
+        [
+            "Ada's timer “ask” fires. It sends Ask to Lock.",
+            "Lock gets Ask from Ada. It sends Grant to Ada.",
+            "Ada gets Grant from Lock. It sets its timer “work” to 200 ms.",
+            "Ada's timer “work” fires. It sends Release to Lock.",
+            "Lock gets Release from Ada: releases 0 → 1.",
+            "The run stops at line 20: released.",
+        ]
+    );
+}
+
 #[test]
 fn failure_explanation_does_not_blame_a_clock_jump_for_a_lease_granted_after_the_jump() {
     // Ada acquires her lease after the jump, and it has expired by any clock when Bo requests the lock.

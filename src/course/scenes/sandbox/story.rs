@@ -150,6 +150,7 @@ pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
     if !referee::calls(run).is_empty() {
         order.main.extend(causes::of(&replay, &chain));
     }
+    chain.add_timer_setters(&replay);
     sentences.extend(handlers::describe(&replay, &chain, &faults, &order));
     sentences.extend(faults.sentences);
     sentences.order_by_key(|it| it.event);

@@ -9,11 +9,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_engine::base::{EventId, NodeId};
-use lightcone_exercises::sandbox::{Bytes, Call, CallResult, Effect, HandlerCall};
+use lightcone_engine::sim::EventKind;
+use lightcone_exercises::sandbox::{Bytes, Call, CallResult, Effect, EffectKind, HandlerCall, Input};
 
 use super::super::interpreter::outcome;
 use super::super::sandbox_node::MS;
-use super::replay::{Fields, Replay, joined};
+use super::replay::{Fields, Replay, Step, joined};
 
 /// The maximum number of interpreter calls that the dependency analysis may make.
 const MAX_CALLS: u32 = 3_000;
@@ -43,6 +44,8 @@ pub(super) struct Dependency {
     /// The subset of `fields` that the failed check depends on directly.
     pub(super) key_fields: BTreeSet<usize>,
     pub(super) outputs: BTreeSet<EventId>,
+    /// The step's commands that set a timer on which the failure depends.
+    pub(super) timers: Vec<Effect>,
     /// Which of a failure's conflicting events depend on this step, as a combination of the flags `LATEST`
     /// and `EARLIER`. The field `heard_by` is similar, but counts only dependencies on the step's outputs.
     pub(super) sides: u8,
@@ -114,7 +117,7 @@ impl Chain {
                 chain.0.extend(replay.steps.len().checked_sub(1).map(|last| (last, Dependency::default())));
             }
         }
-        chain.follow(&mut experiments);
+        chain.follow(&mut experiments, false);
         chain
     }
 
@@ -128,8 +131,43 @@ impl Chain {
                 chain.need(step, 0).add_output(replay.command(event).map(|_| event), side);
             }
         }
-        chain.follow(&mut Experiments::new(replay));
+        chain.follow(&mut Experiments::new(replay), false);
         chain
+    }
+
+    /// Adds the steps that set the chain's timers, and those that they depend on. They complete the full story, and come
+    /// last in the choice of the short one.
+    pub(super) fn add_timer_setters(&mut self, replay: &Replay<'_>) {
+        let mut setters = Self::default();
+        for &index in self.0.keys() {
+            setters.need_setter(replay, index);
+        }
+        setters.follow(&mut Experiments::new(replay), true);
+        for (index, Dependency { fields, outputs, timers, .. }) in setters.0 {
+            let last = Dependency { depth: u32::MAX, fields, outputs, timers, ..Dependency::default() };
+            self.0.entry(index).or_insert(last);
+        }
+    }
+
+    /// Adds the step that set the timer which step `index` handles. It skips the rounds of a timer that sets itself, and
+    /// a node's first start, which every reader assumes.
+    fn need_setter(&mut self, replay: &Replay<'_>, index: usize) {
+        let fired = &replay.steps[index];
+        let Some(name) = timer_name(replay, fired) else { return };
+        let sets = |effect: &&Effect| matches!(&effect.kind, EffectKind::Timer { name: own, ms: Some(_) } if own == name);
+        for (place, step) in replay.steps[..index].iter().enumerate().rev() {
+            if (step.node, step.face) == (fired.node, fired.face)
+                && step.input.is_some()
+                && timer_name(replay, step) != Some(name)
+                && let Some(effect) = step.call.as_ref().and_then(|it| it.outcome.effects.iter().rfind(sets))
+            {
+                let timers = &mut self.need(place, 0).timers;
+                if !timers.contains(effect) {
+                    timers.push(effect.clone());
+                }
+                return;
+            }
+        }
     }
 
     fn need(&mut self, step: usize, depth: u32) -> &mut Dependency {
@@ -140,7 +178,7 @@ impl Chain {
 
     /// Extends the chain with everything that its steps transitively depend on. Steps are visited from last
     /// to first, so each is analysed only once it is known which of its writes and outputs matter.
-    fn follow(&mut self, experiments: &mut Experiments<'_>) {
+    fn follow(&mut self, experiments: &mut Experiments<'_>, follows_timers: bool) {
         let (replay, mut end) = (experiments.replay, usize::MAX);
         while let Some((&index, need)) = self.0.range(..end).next_back().filter(|_| !experiments.is_spent()) {
             end = index;
@@ -151,7 +189,11 @@ impl Chain {
                 self.need(sender, need.depth + 1).add_output(Some(sent), need.sides);
                 need.sender = Some(sender);
             }
-            let commands: Vec<&Effect> = need.outputs.iter().filter_map(|it| replay.command(*it)).collect();
+            if follows_timers {
+                self.need_setter(replay, index);
+            }
+            let outputs = need.outputs.iter().filter_map(|it| replay.command(*it));
+            let commands: Vec<&Effect> = outputs.chain(&need.timers).collect();
             let is_same = |outcome: &CallResult| {
                 let has_fields = |state: &Bytes| {
                     let fields = replay.split(state);
@@ -187,6 +229,14 @@ impl Chain {
             }
             self.0.insert(index, Dependency { writes, ..need });
         }
+    }
+}
+
+/// Returns the name of the timer that `step` handles, if any. A user's command has the same handler, but is no timer.
+fn timer_name<'s>(replay: &Replay<'_>, step: &'s Step) -> Option<&'s str> {
+    match &step.call.as_ref()?.call.handler()?.input {
+        Input::Timer(name) if replay.trace.kind(step.input?) == EventKind::Timer => Some(name),
+        _ => None,
     }
 }
 

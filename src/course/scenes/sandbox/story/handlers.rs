@@ -165,7 +165,8 @@ fn sentence(replay: &Replay<'_>, repeats: &[NarratedCall<'_>], read: &BTreeSet<u
     }
     // The only effect of a late or duplicated message may be to postpone a timer.
     let is_bare = first.arrival.is_some() && changes.is_empty() && outputs.is_empty();
-    for timer in first.step.call.iter().filter(|_| is_bare).flat_map(|call| &call.outcome.effects) {
+    let effects = last.step.call.iter().flat_map(|call| &call.outcome.effects);
+    for timer in effects.filter(|it| is_bare || last.need.timers.contains(it)) {
         if let EffectKind::Timer { ref name, ms: Some(ms) } = timer.kind {
             sentence.text.push(' ');
             sentence.text += &say!("story.sets", name, time = Duration::millis(ms.into()));
