@@ -63,6 +63,8 @@ struct Report {
     states: usize,
     max_states: usize,
     bounds: String,
+    /// The handlers of a program that never ran in a search which has ended without a failure.
+    never_ran: Vec<String>,
     counterexample: Option<Found>,
 }
 
@@ -165,11 +167,14 @@ impl SearchCommand {
         };
         let (states, max_states, bounds) = (search.states(), search.cap(), search.bounds());
         let plain = sentence(searched.as_ref(), search);
-        let says = match (unchecked.filter(|_| result == "none-found"), &orders) {
+        let coverage = search.coverage().filter(|_| ["proven", "none-found"].contains(&result));
+        let never_ran = coverage.map(|it| Review::never_ran(&self.spec, it)).unwrap_or_default();
+        let mut says = match (unchecked.filter(|_| result == "none-found"), &orders) {
             (Some(_), Some(_)) => orders::NO_ASSERTION.to_owned(),
             (Some(unchecked), None) => unchecked.to_owned(),
             (None, orders) => orders.as_ref().and_then(orders::AllOrders::sentence).unwrap_or(plain),
         };
+        says.extend(Review::untested(&never_ran).map(|sentence| format!(" {sentence}")));
         let mut counterexample = match searched {
             Some(Searched::Counterexample { run, claim, turns, drawn }) => {
                 Some(replay(*run, claim, turns, drawn.is_some(), self.svg.as_deref())?)
@@ -195,6 +200,7 @@ impl SearchCommand {
             states,
             max_states,
             bounds,
+            never_ran,
             counterexample,
         };
         if self.json {

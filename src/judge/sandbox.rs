@@ -191,6 +191,7 @@ impl Protocol {
         warnings.extend(self.unused_lie(has_traitors).as_ref().map(mistake));
         Reply::Review {
             asserting: asserting.map(|function| function.entry).collect(),
+            has_timer: self.function(Entry::Timer).is_some(),
             warnings,
             failed_tests,
         }

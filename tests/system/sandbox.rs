@@ -4,8 +4,10 @@
 mod bounds;
 mod calm;
 mod commands;
+mod coverage;
 mod culprit;
 mod download;
+mod examples;
 mod header;
 mod library;
 mod programs;
@@ -227,6 +229,16 @@ fn search_injects_only_faults_listed_in_the_header() {
     assert_matches!(&nothing, Some(Searched::NoneFound(why)) if why.contains("// faults:"), "{nothing:?}");
     assert!(start("latency, pauses").advance(3_000).is_none());
     assert_matches!(start("reliable").advance(3_000), Some(Searched::Counterexample { .. }));
+}
+
+#[test]
+fn status_forgets_the_failure_of_a_replaced_program() {
+    let mut model = Model::new(&sandbox::SCENE);
+    model.run_program(&COUNTER.replace("*mine = theirs.max(*mine)", "*mine += theirs"), true);
+    model.dispatch(Msg::Step);
+    assert!(model.status.contains("The run stops at line"), "{}", model.status);
+    model.run_program(sandbox::DEFAULT, true);
+    assert!(!model.status.contains("The run stops"), "{}", model.status);
 }
 
 #[test]

@@ -7,6 +7,7 @@ use lightcone_course::explore::every_order::DRAWN;
 use lightcone_course::explore::searcher::{Searched, Searcher};
 use lightcone_course::explore::solver::{MAX_STATES, Solver, Solving, Verdict};
 use lightcone_course::scenes::RunSpec;
+use lightcone_course::scenes::sandbox::Coverage;
 use lightcone_words::controls::printable;
 
 use super::Found;
@@ -20,6 +21,7 @@ pub(super) struct AllOrders {
     start: Board,
     solver: Solver,
     solving: Solving,
+    coverage: Coverage,
     /// The verdict's text and the failing run, if there is one. `None` until the search has ended.
     result: Option<(String, Option<Board>)>,
     /// Whether the search finished without a failure, but only within a limit that it added.
@@ -31,8 +33,11 @@ impl AllOrders {
     pub(super) fn new(spec: &RunSpec, moves: &str) -> Result<Self, CliError> {
         let budget = Budget::read(moves, spec.start().trace().names());
         let start = Board::new(spec, budget.map_err(|why| CliError::Refused(format!("--moves: {why}")))?);
-        let solver = Solver::new(&start).map_err(|why| CliError::Refused(format!("--orders: {why}")))?;
-        Ok(Self { solving: solver.search(&start), start, solver, result: None, is_limited: false })
+        let mut coverage = Coverage::default();
+        let solver = coverage.record(|| Solver::new(&start));
+        let solver = solver.map_err(|why| CliError::Refused(format!("--orders: {why}")))?;
+        let solving = coverage.record(|| solver.search(&start));
+        Ok(Self { solving, coverage, start, solver, result: None, is_limited: false })
     }
 
     /// Returns the verdict's text, or `None` if the search has not ended.
@@ -84,8 +89,12 @@ impl Searcher for AllOrders {
         self.solving.budget().describe(self.start.engine().trace().names())
     }
 
+    fn coverage(&self) -> Option<Coverage> {
+        Some(self.coverage)
+    }
+
     fn advance(&mut self, states: usize) -> Option<Searched> {
-        let verdict = self.solving.advance(states)?;
+        let verdict = self.coverage.record(|| self.solving.advance(states))?;
         let mut sentence = self.solving.sentence(&verdict);
         let (game, drawn) = match verdict {
             Verdict::Breakable(way) => {

@@ -19,6 +19,7 @@ use lightcone_engine::sim::BadSetting;
 
 use super::every_order::{self, Found, Searching};
 use crate::scenes::every_order::EveryOrder;
+use crate::scenes::sandbox::Coverage;
 use crate::scenes::{self, Claim, RunSpec, Scene};
 use conversations::ConversationSearch;
 use random_faults::{RandomFaults, TURNS};
@@ -34,6 +35,11 @@ pub trait Searcher {
     /// Describes the search's other limits as a phrase to follow "no counterexample", such as
     /// `with 3 servers and 4 terms`. May be empty.
     fn bounds(&self) -> String;
+
+    /// Returns the handlers that have run so far, or `None` unless a learner's program is searched.
+    fn coverage(&self) -> Option<Coverage> {
+        None
+    }
 
     /// Expands `states` more states. Returns the result, or `None` if the search has not finished.
     fn advance(&mut self, states: usize) -> Option<Searched>;

@@ -8,7 +8,7 @@ use sha2::{Digest, Sha256};
 use crate::scenes::{RunSpec, sandbox};
 
 /// The programs that the compiled scenes reproduce, each as its protocol's ID and the first eight bytes of its SHA-256.
-/// Their texts are the sandbox's examples in `www/examples/lab.md`.
+/// Their texts are in `tests/system/playground/former_programs.md`.
 const COMPILED: &[(&str, u64)] = &[
     ("crdt", 0xd80d_5e46_fe16_234d),
     ("gossip", 0x70a7_626b_2622_9daa),

@@ -18,6 +18,7 @@
 pub mod calm;
 mod checked;
 pub(crate) mod code;
+mod coverage;
 mod faces;
 mod fault_names;
 mod header;
@@ -45,6 +46,7 @@ use lightcone_exercises::workload::appended;
 use lightcone_words::say;
 
 pub use checked::checked_rows;
+pub use coverage::Coverage;
 pub use interpreter::{Interpreter, install};
 pub use origin::{Origin, origin};
 pub use review::Review;

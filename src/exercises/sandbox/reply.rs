@@ -22,6 +22,8 @@ pub enum Reply {
     Review {
         /// The handlers and checks that contain an assertion, directly or through the functions they call.
         asserting: Vec<Entry>,
+        /// Whether the program has a `timer` handler.
+        has_timer: bool,
         /// Warnings about code that has no effect on a run.
         warnings: Vec<SourceError>,
         /// The `#[test]` functions that fail.
@@ -84,6 +86,8 @@ pub struct CallResult {
     /// The learner's function that ran, with its first and last source lines. `None` if the program does not
     /// define that function, or the incoming message could not be decoded.
     pub function: Option<(Entry, (u32, u32))>,
+    /// The index of the variant of `Message` that the handler received, or `None` for any other call.
+    pub variant: Option<u16>,
     /// The cost of the call: its interpreter steps, plus one for each byte of input.
     pub steps: u64,
     /// Interpreter steps spent in `fn lie`, which falsifies a Byzantine node's messages.

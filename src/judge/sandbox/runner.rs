@@ -85,6 +85,9 @@ impl<'a> Runner<'a> {
             return Ok(());
         };
         let Some(function) = protocol.function(entry) else { return Ok(()) };
+        if let (Entry::Message, Some(Value::Variant(variant, _))) = (entry, input.last()) {
+            self.outcome.variant = Some(*variant);
+        }
         let node = protocol.take_node(&call.state);
         let disk_before = protocol.disk_of(&node);
         let mut args = handler_arguments(call, node, input);

@@ -24,7 +24,7 @@ const END: TrueTime = TrueTime(6_000_000_000);
 
 /// Returns the sandbox program that the protocol `id` was, if it was one.
 pub(crate) fn source(id: &str) -> Option<String> {
-    let examples = Outline::of(include_str!("../../../www/examples/lab.md")).programs;
+    let examples = Outline::of(include_str!("former_programs.md")).programs;
     examples.into_iter().find(|text| protocols::heading(id).is_some_and(|it| it.has_program(text)))
 }
 

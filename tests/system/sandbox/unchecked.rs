@@ -147,14 +147,12 @@ fn program_with_uncalled_helpers_or_ineffective_checks_runs_with_a_warning() {
 
 #[test]
 #[ignore = "slow"]
-fn built_in_programs_have_no_warnings_or_failing_tests() {
+fn built_in_programs_have_an_assertion_and_no_warnings_or_failing_tests() {
     for (name, text) in SHIPPED.iter() {
         let review = Review::of(&spec(text));
-        // The Lab checks its protocols' properties itself, and stored links fix their texts.
-        let is_of_lab = name.contains("lab.md");
         assert_eq!(
             (review.warnings, review.failed_tests, review.lacks_assertion),
-            (vec![], vec![], is_of_lab),
+            (vec![], vec![], false),
             "{name}"
         );
     }

@@ -10,6 +10,7 @@ use lightcone_engine::sim::{Act, Action, Engine, PlannedFault, PlannedFaultKind,
 
 use super::cuts;
 use crate::explore::shrink::{Shrunk, shrink_within};
+use crate::scenes::sandbox::Coverage;
 use crate::scenes::sandbox::workload::referee::{RunDetail, is_judged_in_full};
 use crate::scenes::{Claim, RunSpec};
 
@@ -53,6 +54,8 @@ pub struct AttemptResult {
     pub fails: bool,
     /// Further classification of the outcome, for runs with a client workload.
     pub detail: RunDetail,
+    /// The handlers that ran.
+    pub coverage: Coverage,
 }
 
 /// A failing run after shrinking.
@@ -75,8 +78,10 @@ pub(crate) fn work(job: Job, attempt: &dyn Fn(u64) -> RunSpec) -> JobResult {
     match job {
         Job::Try(attempts) => {
             let tried = |nth| {
-                let ended = run_to_end(&attempt(nth));
+                let (run, mut coverage) = (attempt(nth), Coverage::default());
+                let ended = coverage.record(|| run_to_end(&run));
                 AttemptResult {
+                    coverage,
                     turns: ended.turns(),
                     steps: ended.monitored(),
                     fails: ended.halt().is_some(),

@@ -17,7 +17,7 @@ use super::threads::ThreadPool;
 use super::{Searched, Searcher, mixture, treason};
 use crate::explore::storm::{self, Storm, StormFaultKind};
 use crate::scenes::RunSpec;
-use crate::scenes::sandbox::{self, CRASH_STOP, PARTITIONS, Source};
+use crate::scenes::sandbox::{self, CRASH_STOP, Coverage, PARTITIONS, Source};
 
 /// The default budget of a random-fault search, in engine turns over all attempts. Progress reports count
 /// each turn as one state.
@@ -212,6 +212,10 @@ impl Searcher for RandomFaults {
 
     fn bounds(&self) -> String {
         bounds().to_owned()
+    }
+
+    fn coverage(&self) -> Option<Coverage> {
+        Some(self.schedule.coverage())
     }
 
     fn advance(&mut self, states: usize) -> Option<Searched> {

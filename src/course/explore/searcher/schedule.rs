@@ -13,6 +13,7 @@ use lightcone_words::translated;
 
 use super::Searched;
 use super::jobs::{AttemptResult, Job, JobResult, ShrunkRun};
+use crate::scenes::sandbox::Coverage;
 use crate::scenes::sandbox::workload::referee::RunDetail;
 
 /// The cost of starting a run, expressed in engine turns.
@@ -55,6 +56,8 @@ pub struct Schedule {
     budget: Budget,
     /// The budget used by the attempts counted so far.
     spent: Budget,
+    /// The handlers that ran in those attempts.
+    coverage: Coverage,
     /// The number of initial attempts skipped because an earlier search ran them.
     skipped: u64,
     /// The number of attempts whose operation history the consistency checker could not decide.
@@ -90,6 +93,7 @@ impl Schedule {
         Self {
             budget,
             spent: Budget { attempts: 0, turns: 0, steps: 0 },
+            coverage: Coverage::default(),
             skipped: 0,
             undecided: 0,
             cut_short: 0,
@@ -127,6 +131,11 @@ impl Schedule {
     pub fn progress(&self) -> (usize, usize) {
         let size = |turns: u64| usize::try_from(turns).unwrap_or(usize::MAX);
         (size(self.spent.turns.min(self.budget.turns)), size(self.budget.turns))
+    }
+
+    /// Returns the handlers that ran in the attempts counted so far.
+    pub const fn coverage(&self) -> Coverage {
+        self.coverage
     }
 
     /// Returns whether an attempt has failed, in which case the search will produce a counterexample.
@@ -222,6 +231,7 @@ impl Schedule {
             self.spent.turns += RUN_START_COST + tried.turns;
             self.spent.steps += tried.steps;
             self.spent.attempts += 1;
+            self.coverage.0 |= tried.coverage.0;
             match tried.detail {
                 RunDetail::Undecided => self.undecided += 1,
                 RunDetail::CutShort => self.cut_short += 1,

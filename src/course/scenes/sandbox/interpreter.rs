@@ -8,6 +8,8 @@ use lightcone_exercises::SourceError;
 use lightcone_exercises::sandbox::{Bytes, Call, CallResult, Failure, FailureKind, Reply, Request};
 use lightcone_words::translated;
 
+use super::Coverage;
+
 /// A function that answers an encoded request about a program, like `lightcone_judge::sandbox::answer`. It
 /// returns an empty vector on failure.
 pub type Interpreter = fn(&str, &[u8]) -> Vec<u8>;
@@ -42,6 +44,7 @@ pub(super) fn outcome(text: &str, call: Call) -> CallResult {
         Reply::Refused(failure) => CallResult { failure: Some(Box::new(failure)), ..CallResult::default() },
         _ => CallResult::default(),
     };
+    Coverage::note(&outcome);
     TRANSCRIPT.with_borrow_mut(|open| {
         if let Some(transcript) = open
             && let Request::Call(call) = request

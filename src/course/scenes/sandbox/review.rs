@@ -3,11 +3,13 @@
 use lightcone_engine::base::Sort;
 use lightcone_exercises::SourceError;
 use lightcone_exercises::sandbox::{Entry, Reply, Request};
-use lightcone_words::translated;
+use lightcone_words::{say, translated};
 
+use super::Coverage;
 use super::interpreter::ask;
 use super::monitor::{ALWAYS, AT_END};
 use super::source::Source;
+use crate::phrases::listed;
 use crate::scenes::{Finding, RunSpec, Verdict};
 
 /// Warnings and missing checks found in a learner's program. Empty if the program does not compile.
@@ -22,6 +24,7 @@ pub struct Review {
     pub lacks_assertion: bool,
     /// The IDs of the claims whose check function is missing or contains no assertion.
     unchecked: Vec<&'static str>,
+    has_timer: bool,
 }
 
 impl Review {
@@ -32,7 +35,9 @@ impl Review {
 
     fn of_source(source: &Source) -> Self {
         let request = Request::Review { has_traitors: source.traitors.is_some() };
-        let Reply::Review { asserting, warnings: of_code, failed_tests } = ask(&source.text, &request) else {
+        let Reply::Review { asserting, has_timer, warnings: of_code, failed_tests } =
+            ask(&source.text, &request)
+        else {
             return Self::default();
         };
         let mut warnings = source.warnings.clone();
@@ -42,6 +47,7 @@ impl Review {
         Self {
             warnings,
             failed_tests,
+            has_timer,
             lacks_assertion: asserting.is_empty() && source.workload.is_none(),
             unchecked: checks
                 .filter(|(check, _)| !asserting.contains(check))
@@ -69,6 +75,17 @@ impl Review {
             what: translated!("sandbox.no-assertion").to_owned(),
             help: translated!("sandbox.no-assertion.help").to_owned(),
         })
+    }
+
+    /// Returns the names of the handlers of `run`'s program that are not in `coverage`, such as `timer` or
+    /// `Message::Elected`.
+    pub fn never_ran(run: &RunSpec, coverage: Coverage) -> Vec<String> {
+        coverage.missing(Self::of(run).has_timer, &super::source(run.dials()).kinds())
+    }
+
+    /// Says that a search has not tested the `handlers` from [`Self::never_ran`]. Returns `None` if there are none.
+    pub fn untested(handlers: &[String]) -> Option<String> {
+        (!handlers.is_empty()).then(|| say!("sandbox.search.never-ran", handlers = listed(handlers)))
     }
 
     /// Returns the message to show instead of "no counterexample" if the program has no assertions.

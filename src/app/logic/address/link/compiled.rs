@@ -1,6 +1,6 @@
 //! Converts the stored runs of protocols that were sandbox programs, so that they open without the interpreter.
 //!
-//! Only a protocol's address or session is converted. Elsewhere, the same program is an example in the sandbox.
+//! Only a protocol's address or session is converted. Elsewhere, the same program runs in the sandbox.
 
 use lightcone_course::protocols;
 use lightcone_course::scenes::RunSpec;

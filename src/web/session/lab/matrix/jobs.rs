@@ -13,6 +13,7 @@ use lightcone_course::explore::searcher::jobs::{AttemptResult, Job, JobResult, S
 use lightcone_course::explore::searcher::random_faults::{self, Attempts, TURNS};
 use lightcone_course::explore::searcher::schedule::Schedule;
 use lightcone_course::scenes::RunSpec;
+use lightcone_course::scenes::sandbox::Coverage;
 use wasm_bindgen::JsValue;
 
 use super::{pool, worker};
@@ -39,8 +40,9 @@ pub(super) fn serve(asked: &Array) -> Option<Array> {
     })?;
     Some(match done {
         JobResult::Tried(first, tried) => {
-            let costs =
-                tried.iter().flat_map(|run| [run.turns, run.steps, run.fails.into(), run.detail as u64]);
+            let costs = tried
+                .iter()
+                .flat_map(|run| [run.turns, run.steps, run.fails.into(), run.detail as u64, run.coverage.0]);
             worker::tagged_message("tried", &[first].into_iter().chain(costs).map(value).collect::<Vec<_>>())
         }
         JobResult::Shrunk(attempt, None) => worker::tagged_message("shrunk", &[value(attempt)]),
@@ -111,9 +113,16 @@ impl ParallelSearch {
                 let tried = |at: u32| {
                     let (turns, steps) = (number(message, at)?, number(message, at + 1)?);
                     let detail = *RunDetail::ALL.get(number(message, at + 3)? as usize)?;
-                    Some(AttemptResult { turns, steps, detail, fails: number(message, at + 2)? > 0 })
+                    let coverage = Coverage(number(message, at + 4)?);
+                    Some(AttemptResult {
+                        turns,
+                        steps,
+                        detail,
+                        coverage,
+                        fails: number(message, at + 2)? > 0,
+                    })
                 };
-                let tried = (2..message.length()).step_by(4).map(tried).collect::<Option<_>>()?;
+                let tried = (2..message.length()).step_by(5).map(tried).collect::<Option<_>>()?;
                 self.schedule.record(JobResult::Tried(number(message, 1)?, tried));
             }
             "shrunk" => self.schedule.record(JobResult::Shrunk(number(message, 1)?, Some(small(message)?))),

@@ -135,6 +135,12 @@ impl Search {
             })
     }
 
+    /// Says which of a program's handlers never ran, if its search has ended without a failure.
+    pub(crate) fn untested(self) -> Option<String> {
+        self.state.with(|state| matches!(state, State::Done(_, Searched::NoneFound(_)))).then_some(())?;
+        self.with_parallel(|it| Review::untested(&Review::never_ran(&it.run, it.schedule.coverage())))?
+    }
+
     /// Resumes the search with twice the budget, and calls `then` when it ends.
     pub(crate) fn resume(self, then: impl Fn() + 'static) {
         self.with_parallel(|parallel| parallel.schedule.resume());

@@ -58,6 +58,7 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
         })
     });
     let sentences = page.part(|model| screen::sentences(model).len());
+    let is_own = page.subject(|subject| subject.own_program().is_some());
     let says = says.text_by(move || {
         let (result, n) = (result(search, is_exhaustive), sentences.get());
         let has_other_length = search.state.with(
@@ -65,7 +66,11 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
         );
         match n {
             2.. if has_other_length && is_shown.get() => format!("{result} {}", say!("orders.summarised", n)),
-            _ => result,
+            // A lesson's program may have handlers for its other steps.
+            _ => match search.untested().filter(|_| is_own.get()) {
+                Some(untested) => format!("{result} {untested}"),
+                None => result,
+            },
         }
     });
     let press = move || match search.state.get_untracked() {
