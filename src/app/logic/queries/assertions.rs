@@ -3,12 +3,13 @@
 use lightcone_words::say;
 
 /// Quotes the messages of the assertions in the function `name` of `program`, such as `“debited twice” or “never
-/// debited”`. Returns `None` if there is no such function, or if one of its assertions has no message.
+/// debited”`. Returns `None` if there is no such function, or if one of its assertions has no fixed message. One with
+/// placeholders makes no sense without their values.
 pub(super) fn failures(program: &str, name: &str) -> Option<String> {
     let (_, rest) = program.split_once(&format!("fn {name}("))?;
     let mut all = None;
     for assertion in rest.split("\n}").next()?.split(" assert").skip(1) {
-        let failure = format!("“{}”", without_placeholders(message(assertion)?));
+        let failure = format!("“{}”", message(assertion).filter(|text| !text.contains('{'))?);
         all = Some(match all {
             Some(earlier) => say!("said.either-failure", earlier, failure),
             None => failure,
@@ -31,16 +32,6 @@ fn message(call: &str) -> Option<&str> {
     found
 }
 
-fn without_placeholders(mut text: &str) -> String {
-    let mut plain = String::new();
-    while let Some((before, rest)) = text.split_once('{') {
-        plain.push_str(before);
-        plain.push('…');
-        text = rest.split_once('}').map_or("", |(_, after)| after);
-    }
-    plain + text
-}
-
 #[cfg(test)]
 mod tests {
     use super::failures;
@@ -50,9 +41,12 @@ fn always(nodes: &[Node]) {
     assert!(nodes[0].state != "down", "debited twice");
     assert!(
         balance >= 70,
-        "Ann has {balance} left, not {}.",
-        70
+        "Ann has too little left."
     );
+}
+
+fn check(nodes: &[Node]) {
+    assert!(own == real, "{real} leads, but {own} is the leader for {name}.");
 }
 
 fn at_end(nodes: &[Node]) {
@@ -64,8 +58,8 @@ fn at_end(nodes: &[Node]) {
     fn quotes_every_message_of_a_check_or_none() {
         assert_eq!(
             failures(PROGRAM, "always").as_deref(),
-            Some("“debited twice” or “Ann has … left, not …”")
+            Some("“debited twice” or “Ann has too little left”")
         );
-        assert_eq!([failures(PROGRAM, "at_end"), failures(PROGRAM, "missing")], [None, None]);
+        assert_eq!(["at_end", "check", "missing"].map(|name| failures(PROGRAM, name)), [None, None, None]);
     }
 }

@@ -121,6 +121,9 @@ fn choose(page: Page, id: &str) {
         if shown() == before && untrack(|| page.screen().is_session() && !page.is_guided.get()) {
             sandbox::open(page, false);
             page.change(lightcone_app::shell::fill_lab);
+            // The editor is in that tab.
+            page.arrange(PageMsg::Open(Panel::Tools));
+            page.arrange(PageMsg::Tab(Tab::Lesson));
         }
     });
 }
