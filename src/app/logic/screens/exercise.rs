@@ -1,7 +1,7 @@
 //! The editor of a programming exercise: which code it shows, what is saved, and when the exercise counts.
 //!
-//! Code from a shared link is shown alongside the learner's own and never overwrites it. The judge runs elsewhere,
-//! so the caller passes each request on, and reports the reply.
+//! Code from a shared link is shown alongside the learner's own. An edit makes it their own, and keeps their earlier
+//! code as another version. The judge runs elsewhere, so the caller passes each request on, and reports the reply.
 
 pub mod address;
 
@@ -33,7 +33,7 @@ pub trait Storage {
 pub enum CodeOrigin {
     /// The learner's own code.
     Mine,
-    /// The code from a shared link.
+    /// The unedited code from a shared link, which is neither saved nor credited.
     Linked,
 }
 
@@ -167,35 +167,40 @@ impl Editor {
         };
     }
 
-    /// Replaces the code, and saves it if it is the learner's own.
+    /// Replaces the code with the learner's edit of it, and saves that as their own.
     pub fn edit(&mut self, text: String, storage: &mut dyn Storage) {
-        if self.origin == CodeOrigin::Mine {
-            storage.save_code(&text);
+        match self.origin {
+            CodeOrigin::Mine => self.save(text, storage),
+            CodeOrigin::Linked => self.replace(text, storage),
         }
+    }
+
+    /// Makes the code in the editor the learner's own, without an edit.
+    pub fn adopt(&mut self, storage: &mut dyn Storage) {
+        self.edit(self.text.clone(), storage);
+    }
+
+    fn save(&mut self, text: String, storage: &mut dyn Storage) {
+        storage.save_code(&text);
+        self.set_text(text);
+    }
+
+    fn set_text(&mut self, text: String) {
         self.text = text;
         self.is_stale = true;
         self.cancel_checks();
     }
 
     /// Switches between the code from the link and the learner's own. Does nothing until both have loaded.
-    pub fn show(&mut self, origin: CodeOrigin, storage: &mut dyn Storage) {
+    pub fn show(&mut self, origin: CodeOrigin) {
         if self.origin != origin
             && self.task.is_some()
             && let Some(other) = &mut self.other
         {
             let text = std::mem::replace(other, self.text.clone());
             self.origin = origin;
-            self.edit(text, storage);
+            self.set_text(text);
         }
-    }
-
-    /// Shows `text` as the learner's own code, even if the editor was showing the code from a link.
-    pub fn show_own(&mut self, text: String, storage: &mut dyn Storage) {
-        if self.origin == CodeOrigin::Linked && self.task.is_some() {
-            self.other = Some(self.text.clone());
-            self.origin = CodeOrigin::Mine;
-        }
-        self.edit(text, storage);
     }
 
     /// Replaces the code with the starter code.
@@ -240,17 +245,26 @@ impl Editor {
         self.task.as_ref().is_some_and(|task| text != task.given && text != task.solution)
     }
 
-    /// Replaces the code, and keeps what the learner has written as another version.
+    /// Replaces the learner's own code, and keeps what they have written as another version. Does nothing until that
+    /// code has loaded.
     fn replace(&mut self, text: String, storage: &mut dyn Storage) {
-        if self.is_written(&self.text) {
+        if self.task.is_none() {
+            return;
+        }
+        self.show(CodeOrigin::Mine);
+        if self.text != text && self.is_written(&self.text) {
             storage.keep_version(&self.text);
         }
-        self.edit(text, storage);
+        self.save(text, storage);
     }
 
-    /// Returns the code that was replaced last, other than that in the editor.
+    /// Returns the learner's latest code that differs from the text in the editor.
     pub fn previous(&self, storage: &dyn Storage) -> Option<String> {
-        storage.versions().into_iter().find(|text| *text != self.text && self.is_written(text))
+        let behind_link = self.other.clone().filter(|_| self.origin == CodeOrigin::Linked);
+        behind_link
+            .into_iter()
+            .chain(storage.versions())
+            .find(|text| *text != self.text && self.is_written(text))
     }
 
     /// Replaces the code with the [previous](Self::previous) version, so that a second call reverts the first.

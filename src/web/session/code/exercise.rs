@@ -11,6 +11,7 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use lightcone_app::exercise::{CodeOrigin, Editor, Status, Storage, Version};
+use lightcone_app::route::Route;
 use lightcone_app::storage_keys::{CODE, Key};
 use lightcone_exercises::{Answer, Ask, Task};
 use wasm_bindgen_futures::spawn_local;
@@ -18,13 +19,14 @@ use wasm_bindgen_futures::spawn_local;
 use self::list::name;
 pub(crate) use self::list::{marked, open, sheet};
 use crate::kit::double_tap::FirstTap;
-use crate::kit::el::{El, el};
+use crate::kit::el::{El, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::replacing::{Replacement, permit};
 use crate::kit::versions::SavedText;
 use crate::kit::words::say;
 use crate::kit::{judge, scorm, storage};
 use crate::session::page::Page;
+use crate::shell::address;
 
 /// Delay between the last keystroke and checking the code.
 const PAUSE: Duration = Duration::from_millis(200);
@@ -93,7 +95,7 @@ struct OpenExercise {
 /// opened.
 fn exercise(page: Page, id: &str, linked: Option<String>) -> El {
     let has_link = linked.is_some();
-    let editor = Editor::new(id, linked);
+    let editor = Editor::new(id, linked.clone());
     let writing = OpenExercise {
         page,
         saved: SavedText::new(CODE.of(id)),
@@ -110,9 +112,11 @@ fn exercise(page: Page, id: &str, linked: Option<String>) -> El {
         editor: RwSignal::new(editor),
     };
     writing.load();
+    if has_link && !page.is_embedded {
+        writing.keep_address(linked);
+    }
     on_cleanup(move || writing.judge_after_closing());
-    let show_own =
-        move |text: String| writing.change(&|editor, storage| editor.show_own(text.clone(), storage));
+    let show_own = move |text: String| writing.change(&|editor, storage| editor.edit(text.clone(), storage));
     let name = name(id);
     let title = move || if writing.task.with(Option::is_some) { name.to_owned() } else { String::new() };
     let heading = el("div")
@@ -141,6 +145,18 @@ fn exercise(page: Page, id: &str, linked: Option<String>) -> El {
 impl OpenExercise {
     fn id(self) -> String {
         self.editor.with_untracked(|editor| editor.id().to_owned())
+    }
+
+    /// Keeps the `linked` code in the URL only while it is shown, so that a reload shows the learner's edits.
+    fn keep_address(self, linked: Option<String>) {
+        let mut shown = CodeOrigin::Linked;
+        follow(move || {
+            let origin = self.origin.get();
+            if std::mem::replace(&mut shown, origin) != origin {
+                let code = linked.clone().filter(|_| origin == CodeOrigin::Linked);
+                address::write(&Route::Exercise(self.id(), code), true);
+            }
+        });
     }
 
     fn has_passed(self) -> bool {

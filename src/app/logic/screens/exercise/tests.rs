@@ -126,29 +126,13 @@ fn the_replaced_code_of_an_earlier_release_becomes_a_version_once() {
 }
 
 #[test]
-fn linked_code_is_neither_saved_nor_credited() {
-    let storage = &mut Memory::default();
-    storage.save_code("mine");
-    let mut editor = open(Some("theirs"), storage);
-    assert_eq!(editor.text(), "theirs");
-    assert_eq!(pass(&mut editor, "theirs, edited", storage), None);
-    assert_eq!(Vec::from_iter(storage.values.values()), ["mine"]);
-    editor.show(CodeOrigin::Mine, storage);
-    assert_eq!(editor.text(), "mine");
-    editor.show(CodeOrigin::Linked, storage);
-    assert_eq!(editor.text(), "theirs, edited");
-    editor.show_own("older".to_owned(), storage);
-    assert_eq!((editor.origin(), storage.load_code().unwrap().as_str()), (CodeOrigin::Mine, "older"));
-}
-
-#[test]
 fn switching_from_a_link_before_the_task_has_loaded_keeps_the_saved_code() {
     let storage = &mut Memory::default();
     storage.save_code("mine");
     let mut editor = Editor::new(ID, Some("theirs".to_owned()));
     editor.load(Err("offline".to_owned()), storage);
     assert_eq!(*editor.status(), Status::Failed("offline".to_owned()));
-    editor.show(CodeOrigin::Mine, storage);
+    editor.show(CodeOrigin::Mine);
     editor.load(Ok(task()), storage);
     assert_eq!((editor.text(), storage.load_code().unwrap().as_str()), ("theirs", "mine"));
 }

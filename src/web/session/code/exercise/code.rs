@@ -1,6 +1,6 @@
 //! An exercise's task and code field, and the switch between a link's code and the learner's own.
 
-use lightcone_app::exercise::CodeOrigin;
+use lightcone_app::exercise::{CodeOrigin, Editor};
 use web_sys::MouseEvent;
 
 use super::OpenExercise;
@@ -18,16 +18,25 @@ const GAP_MACRO: &str = "todo";
 
 impl OpenExercise {
     /// Builds the two buttons that switch the editor between the code from a shared link and the learner's
-    /// own code.
+    /// own code, and the offer to adopt the former.
     pub(super) fn choice(self) -> El {
         let one = |which: CodeOrigin, words: &str| {
-            let show = move || self.change(&|editor, storage| editor.show(which, storage));
+            let show = move || self.change(&|editor, _| editor.show(which));
             button("chip", show).flag_by("aria-pressed", move || self.origin.get() == which).text(words)
         };
-        el("div")
-            .class("row")
-            .child(one(CodeOrigin::Linked, say!("write.linked")))
-            .child(one(CodeOrigin::Mine, say!("write.mine")))
+        let mine = one(CodeOrigin::Mine, say!("write.mine"));
+        let focused = mine.clone();
+        let adopt = button("link", move || {
+            self.change(&Editor::adopt);
+            focused.focus();
+        });
+        let offer = el("span")
+            .class("muted small")
+            .has_by("hidden", move || self.origin.get() == CodeOrigin::Mine)
+            .text(say!("write.not-counted"))
+            .text(" ")
+            .child(adopt.text(say!("write.adopt")));
+        el("div").class("row").children([one(CodeOrigin::Linked, say!("write.linked")), mine, offer])
     }
 
     /// Builds the paragraph that describes the exercise's task.
