@@ -13,6 +13,7 @@ pub(crate) mod surface;
 
 use lightcone_app::Dialog;
 use lightcone_app::editor::{Editor, Stamps, View};
+use lightcone_app::route::Route;
 use lightcone_formats::notation::source::Naming;
 use web_sys::MouseEvent;
 
@@ -129,7 +130,7 @@ fn controls(drawing: DrawScreen, surface: Surface) -> Vec<El> {
         Item::new(say!("figure.name-by-lane"), name_all(Naming::ByLane)),
         Item::new(say!("make-problem.title"), move || problem::open(drawing)),
         Item::while_true(move || drawing.has_figure(), say!("figure.inspect"), move || drawing.inspect()),
-        Item::new(say!("figure.practice"), || address::go("#practice")),
+        Item::new(say!("figure.practice"), || address::go(&address::of(&Route::Practice(None)))),
         Item::new(say!("log.title"), move || host.request(Request::Dialog(Dialog::Log))),
         Item::new(say!("figure.leave"), move || host.close_draw()),
     ];
@@ -143,7 +144,12 @@ fn controls(drawing: DrawScreen, surface: Surface) -> Vec<El> {
     controls.extend(menu(say!("figure.examples"), drawing.examples()));
     controls.extend(menu(say!("figure.stamps"), Stamps::ALL.into_iter().zip(names).map(choice).collect()));
     controls.push(source.flag_by("aria-pressed", move || shows_source.get()).text(say!("figure.source")));
-    controls.push(el("a").class("draw-wide").attr("href", "#practice").text(say!("figure.practice")));
+    controls.push(
+        el("a")
+            .class("draw-wide")
+            .attr("href", &address::of(&Route::Practice(None)))
+            .text(say!("figure.practice")),
+    );
     controls.extend(menu(say!("figure.export"), drawing.exports()));
     controls.extend(menu(say!("figure.other"), more));
     controls.push(button("draw-wide", move || drawing.share()).text(say!("figure.share")));

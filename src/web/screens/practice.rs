@@ -36,7 +36,7 @@ pub(crate) fn view(host: Host, address: Option<Address>) -> El {
 
 /// Builds a link to a practice problem, or to the Practice page if `address` is `None`.
 pub(crate) fn link(address: Option<Address>) -> El {
-    el("a").attr("href", &Route::Practice(address).to_fragment())
+    el("a").attr("href", &crate::shell::address::of(&Route::Practice(address)))
 }
 
 /// Builds a link to a new practice problem of the given kind.

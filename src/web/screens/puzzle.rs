@@ -107,7 +107,7 @@ pub(crate) fn view(host: Host) -> El {
 }
 
 fn fragment(id: &str) -> String {
-    Route::Step(Address { puzzle: id.to_owned(), game: String::new() }).to_fragment()
+    address::of(&Route::Step(Address { puzzle: id.to_owned(), game: String::new() }))
 }
 
 fn heading(text: &str) -> El {

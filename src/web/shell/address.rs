@@ -52,6 +52,11 @@ pub(crate) fn parse(fragment: &str) -> Route {
     Route::parse(fragment, &library::known)
 }
 
+/// Returns the URL fragment that opens `route`, even if a teacher's lesson has the name of its screen.
+pub(crate) fn of(route: &Route) -> String {
+    route.to_fragment_among(&library::known)
+}
+
 /// Parses a URL fragment into a route, first fetching the lesson if the result depends on it.
 pub(crate) async fn resolve(fragment: &str) -> Route {
     while let Some(id) = Route::unknown_lesson(fragment, &library::known) {
@@ -181,12 +186,12 @@ pub(crate) fn borrowed() -> Option<(String, String)> {
 /// shares its history with the host page.
 pub(crate) fn write(route: &Route, is_same_entry: bool) {
     let Ok(history) = window().history() else { return };
-    let (state, address) = (entry::all(), full_url(&route.to_fragment()));
+    let address = full_url(&of(route));
     let _ = match is_same_entry || frame::is_framed() {
-        true => history.replace_state_with_url(&state, "", Some(&address)),
+        true => history.replace_state_with_url(&entry::all(), "", Some(&address)),
         false => {
             entry::note_pushed();
-            history.push_state_with_url(&state, "", Some(&address))
+            history.push_state_with_url(&entry::all(), "", Some(&address))
         }
     };
     SEEN.set(hash());

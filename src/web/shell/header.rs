@@ -12,9 +12,9 @@ use crate::kit::menu::{self, Item, menu_button};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, scorm};
-use crate::shell::address;
 use crate::shell::host::{Host, Request};
 use crate::shell::theme::Theme;
+use crate::shell::{address, navigation};
 
 /// The maximum number of section links in the header on a phone.
 const MAX_ON_PHONE: usize = 5;
@@ -33,7 +33,10 @@ pub(crate) fn header(host: Host, current: Memo<Section>, own_items: OwnItems) ->
     // The sections before this index are in the header row, and the rest are in the menu.
     let fold = RwSignal::new(MAX_ON_PHONE);
     let entry = |(index, section): (usize, Section)| {
-        let link = el("a").attr_by("href", move || Some(destination(host, section))).text(target(section).0);
+        let link = el("a")
+            .attr_by("href", move || Some(destination(host, section)))
+            .on("click", move |_: web_sys::Event| navigation::note_chosen(target(section).1))
+            .text(target(section).0);
         marked(link, move || current.get() == section)
             .attrs(&[("data-about", about(section)), ("aria-description", about(section))])
             .has_by("hidden", move || !is_offered(section))
@@ -89,9 +92,11 @@ fn target(section: Section) -> (&'static str, Route) {
 
 /// Returns the URL fragment to which a section's entry leads. *Lab* returns to the protocol that it showed last.
 fn destination(host: Host, section: Section) -> String {
+    // A lesson of the course may take a screen's usual address.
+    host.course.with(|_| ());
     match host.last_protocol.get() {
         id if section == Section::Lab && !id.is_empty() => ProtocolRoute::bare(&id).to_fragment(),
-        _ => target(section).1.to_fragment(),
+        _ => address::of(&target(section).1),
     }
 }
 
@@ -137,10 +142,11 @@ fn overflow_menu(
             let (item, about) = if takes_run(section) {
                 (Item::new(name, move || host.request(Request::Lab)), say!("top.about-lab"))
             } else {
-                (
-                    Item::new(name, move || address::go(&untrack(|| destination(host, section)))),
-                    about(section),
-                )
+                let go = move || {
+                    navigation::note_chosen(target(section).1);
+                    address::go(&untrack(|| destination(host, section)));
+                };
+                (Item::new(name, go), about(section))
             };
             let row = menu::item(&own, item).attrs(&[("data-about", about), ("aria-description", about)]);
             rows.push(marked(row, move || is_folded && current.get() == section));

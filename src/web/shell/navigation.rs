@@ -1,5 +1,7 @@
 //! Opens the route in the URL, which takes precedence over whatever was open.
 
+use std::cell::RefCell;
+
 use lightcone_app::route::Route;
 use lightcone_app::shell::Screen;
 use wasm_bindgen::JsCast;
@@ -11,6 +13,17 @@ use crate::kit::{dom, entry, frame, menu};
 use crate::shell::address::{self, fragment, go, parse, resolve};
 use crate::shell::host::{Host, Request};
 use crate::shell::{form, library};
+
+thread_local! {
+    /// The route of the header's link that the user has just chosen.
+    static CHOSEN: RefCell<Option<Route>> = const { RefCell::new(None) };
+}
+
+/// Makes the next navigation to the usual URL of `route` open it, even if the site turns out to have an unlisted
+/// lesson with that name.
+pub(crate) fn note_chosen(route: Route) {
+    CHOSEN.set(Some(route));
+}
 
 /// Opens a route.
 pub(crate) fn open(host: Host, route: Route) {
@@ -76,16 +89,24 @@ fn open_address(host: Host) {
         // The Back button has returned to the URL without a fragment, which showed the front page.
         return open(host, Route::Front);
     }
+    let chosen = CHOSEN.take().filter(|chosen| chosen.to_fragment() == asked);
+    let show = move |route: Route| match chosen {
+        Some(chosen) if chosen != route => {
+            address::write(&chosen, true);
+            open(host, chosen);
+        }
+        _ => open(host, route),
+    };
     let route = parse(&asked);
     let needs_text = matches!(&route, Route::Lesson(route) if address::depends_on_text(route));
     if !needs_text && Route::unknown_lesson(&asked, &library::known).is_none() {
-        return open(host, route);
+        return show(route);
     }
     let wait = host.begin_wait();
     wasm_bindgen_futures::spawn_local(async move {
         let route = resolve(&asked).await;
         if host.end_wait(wait) {
-            open(host, route);
+            show(route);
         }
     });
 }

@@ -79,13 +79,13 @@ pub(crate) fn after(host: Host, ended: Option<PathItem>) -> Next {
             }
             _ => item.title(),
         };
-        Next { item, title, fragment: learner.route(item).to_fragment() }
+        Next { item, title, fragment: address::of(&learner.route(item)) }
     })
 }
 
 /// Returns the URL fragment of an item's open task.
 pub(crate) fn fragment(host: Host, item: PathItem) -> String {
-    untrack(|| with_learner(host, |learner| learner.route(item))).to_fragment()
+    address::of(&untrack(|| with_learner(host, |learner| learner.route(item))))
 }
 
 /// Builds a link to an item's open task. The click is recorded, so that the item's screen then continues along the
@@ -173,7 +173,7 @@ pub(crate) fn is_later_visit(host: Host) -> bool {
 /// Builds a link back to the Lab, if that is where the visitor left off. A visitor who left off in a lesson
 /// needs no such link, because the learning path already resumes that lesson.
 pub(crate) fn to_lab() -> Option<El> {
-    (!form::wants_guided()).then(|| el("a").attr("href", &Route::Lab.to_fragment()).text(say!("next.to-lab")))
+    (!form::wants_guided()).then(|| el("a").attr("href", &address::of(&Route::Lab)).text(say!("next.to-lab")))
 }
 
 /// Returns whether loading the page with the URL fragment `link` shows the front page rather than resuming

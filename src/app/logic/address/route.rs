@@ -32,6 +32,8 @@ const PLAY: &str = "play";
 const PRACTICE: &str = "practice";
 /// The puzzle screen's route name. A teacher's lesson with this ID takes precedence.
 const STEP: &str = "step";
+/// The screens whose names a teacher's lesson may take. They remain reachable as `#home/NAME`.
+const UNRESERVED: [&str; 5] = [LAB, CHALLENGES, PLAY, PRACTICE, STEP];
 const EXAM: &str = "exam";
 const LECTURE: &str = "show";
 const WORKSHEET: &str = "worksheet";
@@ -183,6 +185,9 @@ impl Route {
             (FRONT, [scene] | [scene, LECTURE]) if *scene == scenes::debris::ID => {
                 Self::Debris { is_lecture: parts.len() > 2 }
             }
+            (FRONT, [screen, ..]) if UNRESERVED.contains(screen) => {
+                Self::parse(&parts[1..].join("/"), &|_| None)
+            }
             (FRONT, [id, rest @ ..]) if !id.is_empty() => Self::Protocol(ProtocolRoute::parse(id, rest)),
             (COURSE, []) => Self::Course(None),
             (COURSE, [id]) if let Some(recap) = Recap::all().find(|recap| recap.id() == *id) => {
@@ -289,6 +294,16 @@ impl Route {
             }
         };
         format!("#{}", parts.join("/"))
+    }
+
+    /// Like [`Self::to_fragment`], but never returns a fragment that one of the `own` lessons has taken from a screen.
+    pub fn to_fragment_among(&self, own: OwnLessons<'_>) -> String {
+        let fragment = self.to_fragment();
+        let path = fragment.trim_prefix('#');
+        let is_taken = !matches!(self, Self::Lesson(_))
+            && path.split('/').next().is_some_and(|name| UNRESERVED.contains(&name))
+            && matches!(Self::parse(&fragment, own), Self::Lesson(_));
+        if is_taken { ["#", FRONT, "/", path].concat() } else { fragment }
     }
 
     /// Returns the protocol that a URL or its fragment names, if any.

@@ -286,7 +286,7 @@ table! {
     /// The screen that a reload restores behind the open exercise: `yes` for a lesson or the Lab, or the URL
     /// fragment of the course map or a recap.
     BEHIND_EXERCISE: Key = "exercise-over-session", Tab, LeftOut;
-    /// A history entry's outdated URL fragments and then their replacement, separated by spaces, by protocol ID.
+    /// A history entry's outdated URL fragments and then their replacement, separated by spaces, by `PROTOCOL/ENTRY`.
     NEWER_ADDRESS: Family = "newer-address-", Tab, LeftOut;
     /// The query in the course map's search field.
     COURSE_QUERY: Key = "course-query", Tab, LeftOut;

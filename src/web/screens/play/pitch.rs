@@ -8,7 +8,7 @@ use crate::kit::el::{El, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::shell::host::Host;
-use crate::shell::share;
+use crate::shell::{address, share};
 
 pub(super) fn pitch(host: Host) -> El {
     let to_course = link_to(host, &Route::Course(None).to_fragment());
@@ -24,7 +24,7 @@ pub(super) fn pitch(host: Host) -> El {
 
 /// Builds the front page's links to Puzzles, Practice and Teach. They appear below the playground.
 pub(super) fn navigation(host: Host) -> El {
-    let link = move |to: Route, name| link_to(host, &to.to_fragment()).text(name);
+    let link = move |to: Route, name| link_to(host, &address::of(&to)).text(name);
     let way = |to, name, says| el("div").child(el("h2").child(link(to, name))).child(el("p").text(says));
     let to_notes = move || {
         let list = share::list_of_notes(host.course.get());

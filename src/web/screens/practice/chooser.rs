@@ -9,6 +9,7 @@ use lightcone_diagram::{Theme, svg};
 use super::{Solved, exam, link, solved};
 use crate::kit::el::{El, el};
 use crate::kit::words::say;
+use crate::shell::address;
 use crate::shell::host::Host;
 
 /// Width at which the thumbnails are laid out before being scaled down, in pixels.
@@ -40,7 +41,7 @@ pub(super) fn view(host: Host, title: El) -> El {
 /// Builds the cards that open the Rust exercises, the challenges and the sandbox.
 fn programming() -> El {
     let card = |to: Route, symbol: &str, name: &str, about: &str| {
-        el("a").attr("href", &to.to_fragment()).children([
+        el("a").attr("href", &address::of(&to)).children([
             el("code").attr("aria-hidden", "true").text(symbol),
             el("h2").text(name),
             el("p").text(about),

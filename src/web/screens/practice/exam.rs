@@ -18,6 +18,7 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, storage};
+use crate::shell::address;
 use crate::shell::host::Host;
 
 /// The state of the mock exam screen. Copies of this handle share state.
@@ -32,7 +33,7 @@ struct ExamScreen {
 
 /// Builds a link to the exam at `path`, or to the exam setup page if `path` is empty.
 pub(crate) fn link(path: &str) -> El {
-    el("a").attr("href", &Route::Exam(path.to_owned()).to_fragment())
+    el("a").attr("href", &address::of(&Route::Exam(path.to_owned())))
 }
 
 /// Builds the mock exam screen, excluding the header, and the sheets that replace it when the page is

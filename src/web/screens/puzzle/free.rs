@@ -40,7 +40,7 @@ pub(super) enum Content {
 /// Opens a run in free play, remembering the current screen for the back button.
 pub(crate) fn open(host: Host, address: Address) {
     ORIGIN.set(Some((run_of(&address), untrack(|| host.screen()))));
-    address::go(&Route::Step(address).to_fragment());
+    address::go(&address::of(&Route::Step(address)));
 }
 
 fn run_of(address: &Address) -> String {
@@ -119,7 +119,7 @@ fn choice(problem: &str) -> El {
         let own =
             plain.program().and_then(|_| plain.clone().with_program(&drafts::last(drafts::SANDBOX)?).ok());
         let run = own.unwrap_or(plain);
-        let link = el("a").attr("href", &Route::Step(free::address(&run)).to_fragment());
+        let link = el("a").attr("href", &address::of(&Route::Step(free::address(&run))));
         Some(el("li").child(link.children([el("span").text(title(&run)), el("b").text(goal(&run)?)])))
     };
     el("div").class("free-choice").children([
@@ -228,9 +228,9 @@ fn budget(table: GameHandle, play: FreePlay) -> [El; 2] {
     let apply = move || {
         is_open.set(false);
         back.focus();
-        address::go(
-            &Route::Step(table.read(|game| play.address_within(chosen.get_value(), game))).to_fragment(),
-        );
+        address::go(&address::of(&Route::Step(
+            table.read(|game| play.address_within(chosen.get_value(), game)),
+        )));
     };
     let form = el("div")
         .class("free-budget")

@@ -27,7 +27,7 @@ pub(super) fn view(host: Host, table: GameHandle) -> [El; 3] {
         if table.read(|game| game.spec().is_none()) {
             return host.share(
                 table.read(|game| free::title(&game.board().run())),
-                Route::Step(shown).to_fragment(),
+                address::of(&Route::Step(shown)),
             );
         }
         spawn_local(async move {
@@ -73,7 +73,7 @@ fn sharing(lesson: &str, puzzle: &Puzzle, shown: Address) -> Sharing {
     let framed = fragment(&puzzle.id);
     let mut links = vec![(say!("puzzles.challenge-link"), address::base() + &framed)];
     if !shown.game.is_empty() {
-        links.push((say!("share.game"), address::base() + &Route::Step(shown).to_fragment()));
+        links.push((say!("share.game"), address::base() + &address::of(&Route::Step(shown))));
     }
     links.extend(
         share::preview(&format!("step-{}", puzzle.id), lesson).map(|page| (say!("share.puzzle"), page)),

@@ -18,7 +18,7 @@ use crate::kit::prelude::untrack;
 use crate::kit::words::say;
 use crate::screens::practice::{exam, link, to_kind};
 use crate::session::page::Page;
-use crate::shell::{library, next, share};
+use crate::shell::{address, library, next, share};
 
 /// The id of the glossary's page under `learn/`.
 const GLOSSARY: &str = "glossary";
@@ -103,7 +103,7 @@ fn follow_up_links(page: Page, lessons: &[&str]) -> [Vec<El>; 2] {
     let is_open = |id| !untrack(|| next::is_done(page.host, PathItem::Puzzle(id)));
     let puzzles = PUZZLES.iter().filter(|drill| drill.follows(lessons) && is_open(drill.id)).map(|drill| {
         let route = Route::Step(Address { puzzle: drill.id.to_owned(), game: String::new() });
-        el("a").attr("href", &route.to_fragment()).text(drill.says())
+        el("a").attr("href", &address::of(&route)).text(drill.says())
     });
     [kinds.map(|(kind, _)| to_kind(kind).text(kind.title())).collect(), puzzles.collect()]
 }

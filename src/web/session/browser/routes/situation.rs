@@ -9,7 +9,7 @@ use std::time::Duration;
 use lightcone_app::lab::address;
 use lightcone_app::route::{Form, ProtocolRoute, Route};
 use lightcone_app::shell::Screen;
-use lightcone_app::storage_keys::{LAST_PROTOCOL, NEWER_ADDRESS};
+use lightcone_app::storage_keys::{Key, LAST_PROTOCOL, NEWER_ADDRESS};
 use lightcone_app::{Dialog, Model, Pace};
 
 use crate::kit::el::follow;
@@ -38,7 +38,12 @@ pub(super) fn watch(page: Page) {
 fn update_on_change(page: Page) {
     // `written` holds the number of changes and the revision at the last update.
     let (is_throttled, written) = (RwSignal::new(false), StoredValue::new(None));
-    let (changes, replaced) = (RwSignal::new(0_u32), StoredValue::new(Vec::new()));
+    // `replaced` holds the ID of a history entry, and the addresses that it had before.
+    let (changes, replaced) = (RwSignal::new(0_u32), StoredValue::new((None, Vec::new())));
+    let replaced_here = move || match replaced.get_value() {
+        (owner, addresses) if owner == entry::id() => addresses,
+        _ => Vec::new(),
+    };
     follow(move || {
         page.track_slow_tick();
         for signal in [page.is_world, page.is_table, page.is_measures, page.has_heartbeats, page.is_projected]
@@ -61,10 +66,10 @@ fn update_on_change(page: Page) {
         let before = last_seen();
         if untrack(|| update(page)) {
             if last_seen() != before {
-                let mut addresses = replaced.get_value();
+                let mut addresses = replaced_here();
                 addresses.insert(0, before);
                 addresses.truncate(MAX_REPLACED);
-                replaced.set_value(addresses);
+                replaced.set_value((entry::id(), addresses));
             }
             written.set_value(Some((change, revision)));
             is_throttled.set(true);
@@ -79,7 +84,7 @@ fn update_on_change(page: Page) {
                 _ => revision != page.read(Model::revision),
             };
             // A reload keeps the URL with which it began, although updates may have followed since.
-            let mut outdated = if event == "pagehide" { replaced.get_value() } else { Vec::new() };
+            let mut outdated = if event == "pagehide" { replaced_here() } else { Vec::new() };
             if written.get_value().is_some_and(is_behind) {
                 outdated.push(last_seen());
             }
@@ -95,23 +100,26 @@ fn note_newer(page: Page, mut outdated: Vec<String>) {
     if !outdated.is_empty()
         && page.screen().is_session()
         && !page.host.is_waiting()
+        && let Some(key) = note_key(id)
         && let Some((newer, _)) = current_address(page)
     {
         outdated.push(Route::Protocol(newer).to_fragment());
-        storage::set_setting(&NEWER_ADDRESS.of(id), &outdated.join(" "));
+        storage::set_setting(&key, &outdated.join(" "));
     }
 }
 
-/// Returns and forgets the noted replacement of the current URL, which belongs to the protocol `id`.
+/// Returns the key of the current history entry's note on the protocol `id`. Another entry may have the same address.
+fn note_key(id: &str) -> Option<Key> {
+    Some(NEWER_ADDRESS.of(&[id, "/", &entry::id()?].concat()))
+}
+
+/// Forgets the current history entry's note on the protocol `id`, and returns the replacement of the URL in it.
 fn take_newer(id: &str) -> Option<Route> {
-    let key = NEWER_ADDRESS.of(id);
+    let key = note_key(id)?;
     let (note, now) = (storage::setting(&key)?, fragment());
+    storage::forget_setting(&key);
     let (outdated, newer) = note.rsplit_once(' ')?;
-    let is_outdated = outdated.split(' ').any(|address| address == now);
-    if is_outdated || newer == now {
-        storage::forget_setting(&key);
-    }
-    is_outdated.then(|| parse(newer))
+    outdated.split(' ').any(|address| address == now).then(|| parse(newer))
 }
 
 /// Returns the route to open for `route`, which is a newer one if the user has returned to an outdated history entry.
@@ -138,7 +146,7 @@ fn update(page: Page) -> bool {
     };
     if is_own {
         take_newer(id);
-        if entry::all().is_null() {
+        if entry::id().is_none() {
             entry::mark_visited();
         }
         write_address(page, &now, true);
