@@ -1,6 +1,7 @@
 //! Tests lessons written by teachers: arbitrary file names, figures, the course's lesson list, and the
 //! linter.
 
+use lightcone_app::route::Route;
 use lightcone_app::screen::{self, Next};
 use lightcone_app::{LessonMsg, Model, Msg, Phase, figure, lesson_file};
 use lightcone_course::lesson::syllabus::{self, Course, List};
@@ -371,6 +372,32 @@ fn course_list_determines_the_lessons_and_their_order() {
         ["ghost", "week-3", "dropped", "two-questions"].map(after),
         ["week-3", "thruster", "map", "map"]
     );
+}
+
+#[test]
+fn lesson_named_like_a_screen_keeps_its_links_and_leaves_the_screen_reachable() {
+    let own =
+        |name: &str| ["practice", "step", "play", "lab", "challenges"].into_iter().find(|id| *id == name);
+    for usual in
+        ["#practice", "#practice/exam", "#step", "#step/oven/d0.1.1", "#play/show", "#lab", "#challenges"]
+    {
+        let screen = Route::parse(usual, &|_| None);
+        assert_eq!(screen.to_fragment_among(&|_| None), usual);
+        let other = screen.to_fragment_among(&own);
+        assert_eq!((Route::parse(&other, &own), Route::unknown_lesson(&other, &|_| None)), (screen, None));
+
+        let lesson = Route::parse(usual, &own);
+        assert!(lesson.lesson_id().is_some(), "{usual}");
+        assert_eq!(lesson.to_fragment_among(&own), usual);
+    }
+}
+
+#[test]
+fn second_note_below_a_task_is_an_error() {
+    let list = List::parse("task-a\nnote: First\n\n[Week 2]\nNote: Second\ntask-b\nnote: Third\n");
+    let problems = Vec::from_iter(list.problems.iter().map(|it| (it.line, it.text.as_str())));
+    assert_eq!(problems, [(5, "the task on line 1 already has a note; join the two, or leave one out")]);
+    assert_eq!(Vec::from_iter(list.entries.iter().map(|it| it.note.as_str())), ["First", "Third"]);
 }
 
 #[test]

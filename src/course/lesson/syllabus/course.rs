@@ -104,6 +104,12 @@ impl List {
             }
             if let Some(note) = value_of(NOTE, text).map(str::trim) {
                 match list.entries.last_mut() {
+                    Some(Listed { line: task, note: first, .. }) if !first.is_empty() => {
+                        let why = format!(
+                            "the task on line {task} already has a note; join the two, or leave one out"
+                        );
+                        list.problems.push(Problem::error(line, why));
+                    }
                     Some(entry)
                         if entry.id.starts_with("task-") && note.chars().count() <= Self::MAX_NOTE =>
                     {
