@@ -34,6 +34,7 @@ use wasm_bindgen_futures::spawn_local;
 pub(crate) use self::table::{GameHandle, Hooks, admit};
 use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el, follow};
+use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, interpreter, storage};
@@ -90,7 +91,13 @@ pub(crate) fn view(host: Host) -> El {
             _ => None,
         }));
     });
+    // Other tabs also write to storage whenever their run changes, which must not rebuild the ladder.
+    let stored_marks = Memo::new(move || {
+        storage::track_other_tabs();
+        step.ladder.with(|it| Vec::from_iter(it.main().chain(it.side()).map(ladder::marks)))
+    });
     let ladder = move || {
+        stored_marks.with(|_| ());
         let current = step.content.with(|it| match it {
             Content::Open(puzzle, ..) => puzzle.id.clone(),
             Content::Free(_) => FREE.to_owned(),

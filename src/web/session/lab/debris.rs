@@ -35,8 +35,14 @@ pub(super) fn stage(page: Page, testing: HarnessDialog) -> El {
 /// sets are merged, because another tab or a restored backup may have added marks.
 fn sync_ticks(page: Page) {
     let ticks = page.part(|model| debris::ticks(model).to_vec());
+    // Any change saves the session, so reacting to each write of another tab could go back and forth without end.
+    let of_other_tabs = Memo::new(|| {
+        storage::track_other_tabs();
+        storage::setting(&RESCUES)
+    });
     follow(move || {
         restores::track();
+        of_other_tabs.with(|_| ());
         let (stored, own) = (storage::setting(&RESCUES).unwrap_or_default(), ticks.get());
         let known = Vec::from_iter(stored.split_whitespace());
         let new = Vec::from_iter(own.iter().copied().filter(|it| !known.contains(it)));

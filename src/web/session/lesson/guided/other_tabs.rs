@@ -5,7 +5,7 @@ use lightcone_app::{Model, Phase, restore_solution, save_attempt};
 use crate::kit::el::follow;
 use crate::kit::prelude::*;
 use crate::kit::storage;
-use crate::session::page::Page;
+use crate::session::page::{Page, solved};
 
 /// Installs an effect that takes over the results that other tabs store.
 pub(super) fn watch(page: Page) {
@@ -19,6 +19,10 @@ pub(super) fn watch(page: Page) {
 }
 
 fn adopt(page: Page) {
+    let exercises = solved::stored();
+    if page.solved.with_untracked(|known| exercises.iter().any(|id| !known.contains(id))) {
+        page.solved.set(exercises);
+    }
     let mut progress = page.read(|model| model.guide().progress.clone());
     progress.adopt(&super::stored_progress());
     // Any change saves the session, which would run the effect in the other tab, and so on without end.
