@@ -27,6 +27,23 @@ fn figures(seeds: u64) -> impl Iterator<Item = Address> {
     addresses(seeds).filter(|address| address.kind.has_figure())
 }
 
+#[test]
+fn selected_events_and_messages_are_described() {
+    let attempt = |kind| {
+        let mut problems = (1..).map(|seed| Address { kind, size: Size::Small, seed }.problem());
+        Attempt::new(problems.find(|it| it.key() != it.blank()).expect("a problem with something to select"))
+    };
+    assert_eq!(attempt(Kind::Lamport).selection(), "");
+    for (kind, start) in [(Kind::Relation, "Selected: "), (Kind::Snapshot, "Selected: Message from ")] {
+        let mut attempt = attempt(kind);
+        assert_eq!(attempt.selection(), "Nothing is selected.");
+        let Answer::Events(key) = attempt.problem.key() else { panic!("{kind:?} asks for a selection") };
+        attempt.set_answer(Answer::Events(key.clone()));
+        let said = attempt.selection();
+        assert!(said.starts_with(start) && said.split("; ").count() == key.len(), "{said}");
+    }
+}
+
 fn layout(attempt: &Attempt, (width, height): (f64, f64)) -> Layout {
     attempt.figure().lay_out(&Viewport::new(width, height))
 }

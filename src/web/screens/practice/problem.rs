@@ -224,6 +224,10 @@ fn picture(attempt: RwSignal<Attempt>, check: &Rc<dyn Fn()>) -> El {
         stamps::fields(attempt, surface, check),
         stamps::working(attempt, surface),
         mistake_anchor(attempt, surface),
+        el("span")
+            .class("visually-hidden")
+            .attr("aria-live", "polite")
+            .text_by(move || attempt.with(Attempt::selection)),
     ]);
     // Make the container as tall as the figure, so that no event is hidden below its edge.
     let (size, own) = (dom::size_of(&frame), frame.clone());

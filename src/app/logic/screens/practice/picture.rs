@@ -99,6 +99,33 @@ fn hidden_arrows(layout: &Layout) -> usize {
 }
 
 impl Attempt {
+    /// Describes the selected events or messages for screen readers, because the figure shows them only by colour.
+    /// Returns an empty string if the answer is not a selection.
+    pub fn selection(&self) -> String {
+        let messages = |is_chosen: &dyn Fn(usize, usize) -> bool| {
+            let all = self.problem.run.messages.iter().enumerate();
+            Vec::from_iter(
+                all.filter(|(_, it)| is_chosen(it.from, it.to)).map(|(index, _)| Target::Arrow(index)),
+            )
+        };
+        let chosen = match (&self.problem.task, &self.answer) {
+            (Task::Relation(..), Answer::Events(events)) => {
+                events.iter().copied().map(Target::Event).collect()
+            }
+            (_, Answer::Events(receives)) => messages(&|_, receive| receives.contains(&receive)),
+            (_, Answer::Delivery { pair, .. }) => messages(&|send, _| pair.contains(&send)),
+            _ => return String::new(),
+        };
+        if chosen.is_empty() {
+            return say!("practice.none-selected").to_owned();
+        }
+        let figure = EventDiagram::of_run(&self.problem.run);
+        say!(
+            "practice.selected",
+            list = Vec::from_iter(chosen.into_iter().map(|it| figure.describe(it))).join("; ")
+        )
+    }
+
     /// Builds the diagram of the problem, the displayed answer and any grading marks.
     pub fn figure(&self) -> EventDiagram {
         let answer = self.shown();
