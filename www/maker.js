@@ -472,7 +472,8 @@
       this.#isPacking = true;
       const title = this.#name();
       const stem = [...(title.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu)?.join("-") ?? "course")].slice(0, 60).join("");
-      const file = stem + ENDINGS[format];
+      // The downloads of the whole app are called `lightcone.html` and so on.
+      const file = (stem === "lightcone" ? "lightcone-course" : stem) + ENDINGS[format];
       const course = [format, title, this.#list(title), this.#ownLessons()];
       this.#status.replaceChildren(el("p", {}, this.#say("packing", { file })), el("progress", { ariaHidden: "true" }));
       try {

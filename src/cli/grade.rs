@@ -58,7 +58,7 @@ impl GradeCommand {
     pub(crate) fn execute(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let roster = self.roster_options.read()?;
         let mut book = files::gather(&self.files, err)?;
-        let confirmed = self.roster_options.confirmed_files(&book)?;
+        let decisions = self.roster_options.decisions(&book)?;
         let policy = Policy { weights: self.weights, accepted: self.accept_lesson };
         let scope = if self.lessons.is_some() || self.task.is_some() { Scope::All } else { Scope::BuiltIn };
         let (course, own) = match self.task {
@@ -83,8 +83,8 @@ impl GradeCommand {
             out.write_all(csv.as_bytes())?;
         } else if let Some(roster) = &roster {
             let target = self.roster_options.target(roster);
-            let file = roster.import_file(&book, &policy, target, &confirmed).map_err(CliError::Refused)?;
-            roster::explain(&file, &book, &policy, &confirmed, err);
+            let file = roster.import_file(&book, &policy, target, &decisions).map_err(CliError::Refused)?;
+            roster::explain(&file, &book, &policy, &decisions, err);
             out.write_all(file.csv.as_bytes())?;
         } else {
             module::overview(&book, &policy, out)?;

@@ -63,7 +63,10 @@ pageTest("a late batch for Moodle has only the new grades that the teacher confi
   await page.getByText(/Earlier files that are not included: 3\./).waitFor();
   assert.equal(await button(page, "Save the import file").count(), 0);
   await button(page, "Include the earlier files").click();
-  await eventually.deepEqual(grades, ["20.00", "20.00", "20.00", "20.00", "–"]);
+  await eventually.deepEqual(grades, ["20.00", "20.00", "20.00", "20.00", "20.00"]);
+  assert.equal(await importFile(page), `${headings}Ada,Lee,1,4.00\nRobert,Miller,2,4.00\nCy,Roe,3,4.00\n`);
+  await page.getByLabel(/does not belong to Robert Miller/).check();
+  await page.getByText(/you have rejected the match/).waitFor();
 });
 
 pageTest("a roster's assignment, number column and code page are chosen in the report", COURSE, async ({ page }) => {

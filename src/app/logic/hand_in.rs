@@ -104,6 +104,20 @@ pub fn is_hand_in(text: &str) -> bool {
     text.trim_start().starts_with(HEAD)
 }
 
+/// Removes the options from a grader's `message`, which names the remedies of both the page and the command line.
+pub fn without_options(message: &str) -> String {
+    const END: &str = " on the command line";
+    let mut text = message.to_owned();
+    for (start, close) in [(" (--", ")"), (", or pass ", "")] {
+        while let Some((before, rest)) = text.split_once(&[END, close].concat())
+            && let Some((kept, _)) = before.rsplit_once(start)
+        {
+            text = [kept, rest].concat();
+        }
+    }
+    text
+}
+
 impl HandIn {
     /// Serialises the hand-in to its file format.
     pub fn write(&self) -> String {

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use lightcone_app::hand_in::Gradebook;
 use lightcone_app::hand_in::doubts::Policy;
-use lightcone_app::hand_in::roster::{COLUMN, ImportFile, MAX_BYTES, Roster, Target};
+use lightcone_app::hand_in::roster::{COLUMN, Decision, Decisions, ImportFile, MAX_BYTES, Roster, Target};
 use lightcone_words::controls::printable;
 
 use crate::import::read_at_most;
@@ -30,6 +30,9 @@ pub(super) struct RosterOptions {
     /// for each hand-in
     #[arg(long, value_name = "FILE", requires = "roster")]
     confirm: Vec<String>,
+    /// State that this hand-in does not belong to the student whose number it has. Repeat for each hand-in
+    #[arg(long, value_name = "FILE", requires = "roster")]
+    reject: Vec<String>,
     /// The roster's column with the student numbers. By default, its ID, login and email columns are searched
     #[arg(long, value_name = "NAME", requires = "roster")]
     number_column: Option<String>,
@@ -67,9 +70,9 @@ impl RosterOptions {
         Ok(Some(roster))
     }
 
-    /// Returns the index of each file that `--confirm` names, by its whole path or by the end of it.
-    pub(super) fn confirmed_files(&self, book: &Gradebook) -> Result<Vec<usize>, CliError> {
-        let find = |name: &String| {
+    /// Returns the decisions of `--confirm` and `--reject`, which name a file by its whole path or by the end of it.
+    pub(super) fn decisions(&self, book: &Gradebook) -> Result<Decisions, CliError> {
+        let find = |option: &str, name: &String| {
             let those = |is_named: &dyn Fn(&Path) -> bool| {
                 Vec::from_iter(
                     (0..book.rows().len()).filter(|at| is_named(Path::new(&book.rows()[*at].file))),
@@ -84,10 +87,22 @@ impl RosterOptions {
             };
             let name = printable(name);
             Err(CliError::Refused(format!(
-                "--confirm: {problem} called {name}; give the path that grade prints"
+                "{option}: {problem} called {name}; give the path that grade prints"
             )))
         };
-        self.confirm.iter().map(find).collect()
+        let mut decisions = Decisions::default();
+        for name in &self.confirm {
+            decisions.decide(&[find("--confirm", name)?], Decision::Confirmed);
+        }
+        for name in &self.reject {
+            let file = [find("--reject", name)?];
+            if decisions.on(&file) == Some(Decision::Confirmed) {
+                let name = printable(name);
+                return Err(CliError::Refused(format!("--reject: {name} is also confirmed; leave one out")));
+            }
+            decisions.decide(&file, Decision::Rejected);
+        }
+        Ok(decisions)
     }
 }
 
@@ -97,7 +112,7 @@ pub(super) fn explain(
     file: &ImportFile,
     book: &Gradebook,
     policy: &Policy,
-    confirmed: &[usize],
+    decisions: &Decisions,
     err: &mut dyn Write,
 ) {
     let remarks = book.notable_remarks();
@@ -111,9 +126,15 @@ pub(super) fn explain(
         say(err, &format!("{student} is on the roster, but has no matching hand-in"));
     }
     file.notes.iter().for_each(|note| say(err, note));
-    for doubtful in file.doubtful.iter().filter(|doubtful| !doubtful.is_among(confirmed)) {
+    for doubtful in file.doubtful.iter().filter(|doubtful| decisions.on(&doubtful.files).is_none()) {
         let name = printable(&book.rows()[doubtful.files[0]].file);
-        say(err, &format!("if {}, pass --confirm with the file's name: {name}", doubtful.claim));
+        say(
+            err,
+            &format!(
+                "if {}, pass --confirm with the file's name: {name}. Otherwise pass --reject",
+                doubtful.claim
+            ),
+        );
     }
     book.describe_assignment().iter().chain([&file.summary]).for_each(|line| say(err, line));
 }

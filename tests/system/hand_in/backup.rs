@@ -92,6 +92,27 @@ fn backup_restores_only_student_work() {
     assert_eq!(restored(Browser::default(), &as_mail), browser(&WORK));
 }
 
+#[test]
+fn restore_resumes_the_last_lesson_unless_the_browser_has_its_own() {
+    let last = |id| browser(&[("last-lesson", id)]);
+    let text = saved(&last("thruster"));
+    assert_eq!(restored(Browser::default(), &text), last("thruster"));
+    assert_eq!(restored(last(""), &text), last("thruster"));
+    assert_eq!(restored(last("ghost"), &text), last("ghost"));
+}
+
+#[test]
+fn refusals_suit_a_backup_of_any_version() {
+    let text = saved(&browser(&WORK));
+    let unknown = "the file is not a hand-in or a backup, because it does not start with “lightcone-hand-in”";
+    for other in ["", "Dear Ada"] {
+        assert!(HandIn::read(other).unwrap_err().starts_with(unknown));
+    }
+    for damaged in [&text[..text.find("\nend").unwrap()], &text.replacen("lesson", "?", 1)] {
+        assert!(HandIn::read(damaged).unwrap_err().ends_with("; save the file again"));
+    }
+}
+
 /// Checks that older graders accept a hand-in file that includes a backup. They reject newer format versions,
 /// so the backup goes after the `end` line. There, they ignore everything except a second `end` or another
 /// hand-in header.

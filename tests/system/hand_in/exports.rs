@@ -3,7 +3,7 @@
 use lightcone_app::hand_in::Gradebook;
 use lightcone_app::hand_in::courses::Scope;
 use lightcone_app::hand_in::doubts::Policy;
-use lightcone_app::hand_in::roster::Roster;
+use lightcone_app::hand_in::roster::{Decisions, Roster};
 
 use super::driver::{graded, graded_against};
 use super::roster::NEW;
@@ -41,7 +41,7 @@ fn changed_lessons_withhold_grades_until_each_is_accepted_for_the_class() {
     let csv = book.students_csv(&Policy::default()).expect("a gradebook");
     assert!(csv.contains("\n\"Bo\",\"Bo\",,\"no grade, because the student had another edition"), "{csv}");
     let roster = Roster::read("First name,ID number\nAda,Ada\nBo,Bo\nCy,Cy\nDi,Di\n").expect("a roster");
-    let file = roster.import_file(&book, &Policy::default(), NEW, &[]).expect("grades");
+    let file = roster.import_file(&book, &Policy::default(), NEW, &Decisions::default()).expect("grades");
     assert_eq!(file.csv, "First name,ID number,L\nAda,Ada,20.00\n");
     assert!(
         file.notes[2].starts_with("Di, Di gets no grade, because the student's course had"),
@@ -79,7 +79,7 @@ fn a_file_cannot_choose_its_maximum() {
         let roster = Roster::read("First name,ID number\nEve,Eve\n").expect("a roster");
         let errors = [
             book.students_csv(&Policy::default()).err(),
-            roster.import_file(book, &Policy::default(), NEW, &[]).err(),
+            roster.import_file(book, &Policy::default(), NEW, &Decisions::default()).err(),
         ];
         errors
             .iter()

@@ -1,7 +1,8 @@
 //! Matching hand-ins to the rosters of Canvas and Moodle.
 
 use lightcone_app::hand_in::doubts::Policy;
-use lightcone_app::hand_in::roster::{ImportFile, Roster, Target};
+use lightcone_app::hand_in::roster::{Decision, Decisions, ImportFile, Roster, Target};
+use lightcone_app::hand_in::without_options;
 
 use super::students::{class, work};
 
@@ -11,17 +12,17 @@ pub(super) const NEW: Target<'_> = Target::New("L");
 pub(super) type File<'a> = (&'a str, &'a str, usize);
 
 pub(super) fn fill(roster: &Roster, files: &[File<'_>], target: Target<'_>) -> Result<ImportFile, String> {
-    fill_confirming(roster, files, target, &[])
+    fill_deciding(roster, files, target, &Decisions::default())
 }
 
-fn fill_confirming(
+fn fill_deciding(
     roster: &Roster,
     files: &[File<'_>],
     target: Target<'_>,
-    confirmed: &[usize],
+    decisions: &Decisions,
 ) -> Result<ImportFile, String> {
     let files = Vec::from_iter(files.iter().map(|(name, number, right)| work(name, number, *right)));
-    roster.import_file(&class(&files), &Policy::default(), target, confirmed)
+    roster.import_file(&class(&files), &Policy::default(), target, decisions)
 }
 
 /// Grades `files` for a Canvas class whose students are numbered from 1. Returns their grades, and the notes.
@@ -30,9 +31,19 @@ fn grade_class(names: &[&str], files: &[File<'_>]) -> (Vec<String>, String) {
 }
 
 fn grade_confirming(names: &[&str], files: &[File<'_>], confirmed: &[usize]) -> (Vec<String>, String) {
+    grade_deciding(names, files, &decided(confirmed, Decision::Confirmed))
+}
+
+fn decided(files: &[usize], decision: Decision) -> Decisions {
+    let mut decisions = Decisions::default();
+    decisions.decide(files, decision);
+    decisions
+}
+
+fn grade_deciding(names: &[&str], files: &[File<'_>], decisions: &Decisions) -> (Vec<String>, String) {
     let rows = String::from_iter((1..).zip(names).map(|(number, name)| format!("\"{name}\",0,{number},A\n")));
     let roster = Roster::read(&format!("Student,ID,SIS User ID,Section\n{rows}")).expect("a roster");
-    let file = fill_confirming(&roster, files, NEW, confirmed).expect("grades");
+    let file = fill_deciding(&roster, files, NEW, decisions).expect("grades");
     let grade = |number| {
         let row = file.csv.lines().find_map(|line| line.split_once(&format!(",0,{number},A,")));
         row.map_or_else(String::new, |(_, grade)| grade.to_owned())
@@ -181,6 +192,52 @@ fn a_loose_match_is_doubtful_if_another_student_matches_more_closely() {
     let rows =
         |names: [&str; 2]| class(&names.map(|name| work(name, "8", 1))).students(&Policy::default()).len();
     assert_eq!([rows(["Yue Li", "Yu Li"]), rows(["Jo Müller", "Jo Mueller"])], [2, 1]);
+}
+
+#[test]
+fn rejected_match_no_longer_withholds_the_grade_of_the_numbers_owner() {
+    let (names, files) = (["Li, Yue", "Li, Yu"], [("Yue Li", "2", 3), ("Yu Li", "2", 1)]);
+    assert_eq!(grade_class(&names, &files).0, ["", ""]);
+    let mut decisions = decided(&[0], Decision::Confirmed);
+    decisions.decide(&[0], Decision::Rejected);
+    let (grades, notes) = grade_deciding(&names, &files, &decisions);
+    assert_eq!(grades, ["", "20.00"]);
+    for note in [
+        "Li, Yue, 1 gets no grade, because no hand-in was found with this number. Check the unmatched hand-in 0.txt",
+        "0.txt (Yue Li, 2), with grade 60.00, was not matched to the roster: you have rejected the match",
+    ] {
+        assert!(notes.contains(note), "{notes}");
+    }
+    // The rejected file may still be the later work of the student whose name it has.
+    assert_eq!(
+        grade_deciding(&names, &[files[0], files[1], ("Yue Li", "1", 1)], &decisions).0,
+        ["", "20.00"]
+    );
+    assert!(!grade_deciding(&names, &files[..1], &decisions).1.contains("Li, Yu, 2 gets no grade"));
+}
+
+#[test]
+fn decisions_follow_their_files_into_a_joined_batch() {
+    let (earlier, late) = (class(&[work("Ada", "1", 1), work("Bob", "2", 1)]), class(&[work("Cy", "3", 1)]));
+    let mut decisions = decided(&[0], Decision::Confirmed);
+    decisions.carry_over(&decided(&[1], Decision::Rejected), &earlier, &late.joined_with(&earlier));
+    assert_eq!(
+        [0, 1, 2].map(|file| decisions.on(&[file])),
+        [Some(Decision::Confirmed), None, Some(Decision::Rejected)]
+    );
+}
+
+#[test]
+fn messages_for_the_page_name_no_option_of_the_command_line() {
+    let words = include_str!("../../../src/app/words.txt").lines();
+    let shared = Vec::from_iter(words.filter(|line| line.contains("on the command line")));
+    assert!(shared.len() > 5);
+    for message in shared.into_iter().map(without_options) {
+        assert!(!message.contains("--") && !message.contains("command line"), "{message}");
+    }
+    assert_eq!(without_options("a (b), or c (--d on the command line). E"), "a (b), or c. E");
+    assert_eq!(without_options("Drop it, or pass it as --task on the command line."), "Drop it.");
+    assert_eq!(without_options("x (a) on the command line.txt"), "x (a) on the command line.txt");
 }
 
 #[test]

@@ -48,6 +48,16 @@ fn missing_components_are_omitted_and_the_rest_rescaled() {
 }
 
 #[test]
+fn only_students_with_the_same_name_are_called_namesakes() {
+    let warned = |one, other| {
+        let warnings = class(&[work(one, "1007", 1), work(other, "1008", 1)]).warnings(&Policy::default());
+        warnings.concat().iter().filter(|warning| warning.contains("the same name")).count()
+    };
+    assert_eq!([warned("Yue Li", "Yu Li"), warned("Joe Ng", "Jo Ng")], [0, 0]);
+    assert_eq!([warned("Yu Li", "li, yu"), warned("Jo Müller", "Jo Mueller")], [2, 2]);
+}
+
+#[test]
 fn only_files_of_one_student_are_merged_and_the_best_counts() {
     let book = class(&[
         work("Ada Lovelace", "1815", 1),
@@ -66,12 +76,15 @@ fn only_files_of_one_student_are_merged_and_the_best_counts() {
             format!(
                 "01815,lovelace, ada,60.00,{again} 2.txt, 0.txt. this hand-in has the same student number as 3.txt, but a different name,'1.txt"
             ),
-            "1815,Eve,20.00,this hand-in has the same student number as 1.txt, but a different name,'3.txt".to_owned(),
+            "1815,Eve,20.00,this hand-in has the same student number as 1.txt, but a different name,'3.txt"
+                .to_owned(),
             format!(
                 ",bob,40.00,{again} 4.txt. no student number. this hand-in has the same name as 6.txt, but not the same student number,'5.txt"
             ),
-            "12_34,Bob,0.00,this hand-in has the same name as 5.txt, but not the same student number,'6.txt".to_owned(),
-            ",,,the file is incomplete, because its last line, “end”, is missing, save the hand-in again,'7.txt".to_owned(),
+            "12_34,Bob,0.00,this hand-in has the same name as 5.txt, but not the same student number,'6.txt"
+                .to_owned(),
+            ",,,the file is incomplete, because its last line, “end”, is missing, save the file again,'7.txt"
+                .to_owned(),
         ]
     );
     assert_eq!(

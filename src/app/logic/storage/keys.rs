@@ -272,7 +272,7 @@ table! {
     /// The ID of the protocol that the Lab showed last, or an empty string if it showed something else.
     LAST_PROTOCOL: Key = "last-protocol", Attempt, LeftOut;
     /// The ID of the most recently shown lesson, or an empty string. `www/start.js` reads it too.
-    LAST_LESSON: Key = "last-lesson", Attempt, LeftOut;
+    LAST_LESSON: Key = "last-lesson", Attempt, Single;
 
     // The state of one tab.
     /// The tab's ID. A frame appends its URL to this key.

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use lightcone_app::hand_in::courses::Scope;
 use lightcone_app::hand_in::doubts::Policy;
+use lightcone_app::hand_in::roster::Decisions;
 use lightcone_app::hand_in::weights::Weights;
 use lightcone_app::hand_in::{Gradebook, roster};
 use lightcone_app::storage_keys::GRADE_WEIGHTS;
@@ -48,11 +49,20 @@ pub(crate) struct Settings {
     /// The IDs of the changed lessons that are accepted for this batch of hand-ins.
     pub accepted: Vec<String>,
     /// The batch that this one replaced.
-    pub earlier: Option<Arc<Report>>,
+    pub earlier: Option<EarlierBatch>,
     /// The roster for this batch. A later batch needs a fresh export, which has the grades imported since.
     pub roster: Option<Arc<RosterFile>>,
     /// The choices that apply only to that roster.
     pub import: ImportChoices,
+}
+
+/// A report that later hand-ins have replaced, with the choices that were made for it.
+pub(crate) struct EarlierBatch {
+    /// The results.
+    pub report: Arc<Report>,
+    accepted: Vec<String>,
+    roster: Option<Arc<RosterFile>>,
+    import: ImportChoices,
 }
 
 /// A file that was chosen as the roster.
@@ -65,7 +75,7 @@ pub(crate) struct RosterFile {
 }
 
 /// The choices for turning a roster into an import file. `None` stands for the default.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct ImportChoices {
     /// The roster's code page.
     pub code_page: Option<String>,
@@ -75,8 +85,8 @@ pub(crate) struct ImportChoices {
     pub maximum: String,
     /// The heading of the column with the student numbers.
     pub numbers: Option<String>,
-    /// The indices of the hand-ins whose doubtful match is confirmed.
-    pub confirmed: Vec<usize>,
+    /// The decisions on doubtful matches.
+    pub decisions: Decisions,
 }
 
 impl Default for Settings {
@@ -111,6 +121,33 @@ impl Settings {
         let text = self.weights.join(",");
         if Weights::parse(&text).is_ok() {
             storage::set_setting(&GRADE_WEIGHTS, &text);
+        }
+    }
+
+    /// Sets aside the choices that were made for the `earlier` report, because other hand-ins replace it.
+    pub(crate) fn start_batch(&mut self, earlier: Option<Arc<Report>>, roster: Option<RosterFile>) {
+        let accepted = std::mem::take(&mut self.accepted);
+        self.earlier = earlier.map(|report| EarlierBatch {
+            report,
+            accepted,
+            roster: self.roster.clone(),
+            import: self.import.clone(),
+        });
+        self.import.decisions = Decisions::default();
+        self.set_roster(roster);
+    }
+
+    /// Brings back the earlier batch's choices for `joined`, which has the files of both. A roster that has been chosen
+    /// since then stays.
+    pub(crate) fn include_earlier(&mut self, joined: &Gradebook) {
+        let Some(EarlierBatch { report, accepted, roster, import }) = &self.earlier else { return };
+        self.accepted.extend_from_slice(accepted);
+        if self.roster.is_none() {
+            self.roster.clone_from(roster);
+            self.import = ImportChoices { decisions: Decisions::default(), ..import.clone() };
+        }
+        if self.roster == *roster && self.import.numbers == import.numbers {
+            self.import.decisions.carry_over(&import.decisions, &report.book, joined);
         }
     }
 

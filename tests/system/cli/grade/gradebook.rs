@@ -198,6 +198,9 @@ fn late_batch_for_moodle_needs_the_maximum_and_a_confirmed_name() {
     let unconfirmed = grade("export.csv,--fill,Week 3,--maximum,20");
     assert_eq!((unconfirmed.status, unconfirmed.out.as_str()), (0, heading));
     has(&unconfirmed.err, "belongs to Robert Miller, 1, pass --confirm with the file's name: late/bob.txt");
+    let rejected = grade("export.csv,--fill,Week 3,--maximum,20,--reject,bob.txt");
+    assert_eq!((rejected.out.as_str(), rejected.err.contains("--confirm")), (heading, false));
+    has(&rejected.err, "you have rejected the match");
     let confirmed = grade("export.csv,--fill,Week 3,--maximum,20,--confirm,bob.txt");
     assert_eq!(confirmed.out, format!("{heading}Robert,Miller,1,4.00\n"));
     has(
@@ -208,6 +211,7 @@ fn late_batch_for_moodle_needs_the_maximum_and_a_confirmed_name() {
         ("export.csv,--fill,Week 3", "give its maximum grade (--maximum"),
         ("export.csv,--column,Week 3", "choose to fill its empty cells"),
         ("export.csv,--confirm,ob.txt", "--confirm: no hand-in is called ob.txt"),
+        ("export.csv,--confirm,bob.txt,--reject,late/bob.txt", "--reject: late/bob.txt is also confirmed"),
         ("worksheet.csv,--column,L", "only one column for grades"),
     ] {
         let answer = grade(more);

@@ -177,8 +177,13 @@ impl Spelling {
     pub(crate) fn is_same_student(&self, other: &Self) -> bool {
         match self.typed[1].is_empty() && other.typed[1].is_empty() {
             true => self.has_typed(other, 0),
-            false => self.has_number_of(other) && self.has_name_of(other) && !self.differs_in_letters(other),
+            false => self.has_number_of(other) && self.is_namesake_of(other),
         }
+    }
+
+    /// Like [`Self::has_name_of`], but `ue` may be `u` only if one of the names has an umlaut.
+    pub(crate) fn is_namesake_of(&self, other: &Self) -> bool {
+        self.has_name_of(other) && !self.differs_in_letters(other)
     }
 
     /// Returns whether the names' full words differ although neither has an umlaut, as `Yue` and `Yu` do.

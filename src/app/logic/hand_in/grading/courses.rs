@@ -189,6 +189,11 @@ impl Gradebook {
 
     /// Returns whether a file with the name and contents of `row` has been added.
     pub fn has_file(&self, row: &Row) -> bool {
-        self.rows.iter().any(|own| own.file == row.file && own.hand_in == row.hand_in)
+        self.position_of(row).is_some()
+    }
+
+    /// Returns the index of the file with the name and contents of `row`.
+    pub(crate) fn position_of(&self, row: &Row) -> Option<usize> {
+        self.rows.iter().position(|own| own.file == row.file && own.hand_in == row.hand_in)
     }
 }

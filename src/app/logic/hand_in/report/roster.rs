@@ -21,6 +21,7 @@ pub use self::column::Target;
 pub use self::encoding::{CODE_PAGES, Decoder, needs_code_page};
 pub use self::fill::{DoubtfulMatch, ImportFile};
 use self::layout::Layout;
+pub use self::matching::{Decision, Decisions};
 use super::table::{self, Record};
 
 /// The default heading of the added column.

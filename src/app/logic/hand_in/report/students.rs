@@ -145,7 +145,7 @@ impl Gradebook {
             };
             let warnings = [
                 other(Spelling::has_number_of).map(|file| say!("student.shared-number", file)),
-                other(Spelling::has_name_of).map(|file| say!("student.shared-name", file)),
+                other(Spelling::is_namesake_of).map(|file| say!("student.shared-name", file)),
                 (usual != Some(&assignments[student.row])).then(|| self.rows[student.row].other_assignment()),
             ];
             student.warnings.extend(warnings.into_iter().flatten());

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use lightcone_app::hand_in::Gradebook;
 use lightcone_app::hand_in::doubts::ChangedLesson;
 use lightcone_app::hand_in::weights::Weights;
+use lightcone_app::hand_in::{Gradebook, without_options};
 use web_sys::{Event, HtmlInputElement};
 
 use super::{field, roster};
@@ -51,7 +51,7 @@ pub(super) fn section(book: &Arc<Gradebook>, settings: RwSignal<Settings>) -> El
     };
     let accept = |ChangedLesson { id, acceptance }| {
         let is_accepted = settings.with_untracked(|settings| settings.accepted.contains(&id));
-        check_box(&acceptance, is_accepted, move |is_accepted| {
+        choice(None, &acceptance, is_accepted, move |is_accepted| {
             settings.update(|settings| {
                 settings.accepted.retain(|accepted| *accepted != id);
                 settings.accepted.extend(is_accepted.then(|| id.clone()));
@@ -74,7 +74,7 @@ pub(super) fn section(book: &Arc<Gradebook>, settings: RwSignal<Settings>) -> El
 
 /// Builds an error message.
 pub(super) fn error(text: &str) -> El {
-    el("p").class("field-error").attr("role", "alert").text(text)
+    el("p").class("field-error").attr("role", "alert").text(&without_options(text))
 }
 
 /// Builds a list of warnings. Those after the first few are collapsed, so that the controls below stay near.
@@ -94,12 +94,22 @@ pub(super) fn collapsed(title: &str, lines: &[String], class: &str) -> Option<El
 }
 
 fn list(lines: &[String], class: &str) -> El {
-    el("ul").class("small").children(lines.iter().map(|line| el("li").class(class).text(line)))
+    el("ul")
+        .class("small")
+        .children(lines.iter().map(|line| el("li").class(class).text(&without_options(line))))
 }
 
-/// Builds a check box that calls `then` with its new state.
-pub(super) fn check_box(label: &str, is_checked: bool, then: impl Fn(bool) + 'static) -> El {
-    let input = el("input").attr("type", "checkbox");
+/// Builds a check box, or a radio button of the named `group`, that calls `then` with its new state.
+pub(super) fn choice(
+    group: Option<&str>,
+    label: &str,
+    is_checked: bool,
+    then: impl Fn(bool) + 'static,
+) -> El {
+    let input = match group {
+        Some(name) => el("input").attrs(&[("type", "radio"), ("name", name)]),
+        None => el("input").attr("type", "checkbox"),
+    };
     let input = if is_checked { input.attr("checked", "") } else { input };
     let raw = input.cast::<HtmlInputElement>();
     let input = input.on("change", move |_: Event| then(raw.as_ref().is_some_and(HtmlInputElement::checked)));

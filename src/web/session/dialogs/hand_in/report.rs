@@ -6,7 +6,7 @@ use std::sync::Arc;
 use lightcone_app::hand_in::courses::GradedCourse;
 use lightcone_app::hand_in::module_report::meaning_of_points;
 use lightcone_app::hand_in::weights::Grade;
-use lightcone_app::hand_in::{Gradebook, Outcome, Row, Task};
+use lightcone_app::hand_in::{Gradebook, Outcome, Row, Task, without_options};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 
@@ -76,7 +76,7 @@ pub(super) fn results(page: Page, Report { book, other, is_for_task, .. }: &Repo
         if book.skipped().len() <= VISIBLE_SKIPPED { details.attr("open", "") } else { details }
     });
     let actions = [
-        el("p").class("small").text(&book.describe_assignment().unwrap_or_default()),
+        el("p").class("small").text(&without_options(&book.describe_assignment().unwrap_or_default())),
         el("div").class("row").maybe(regrade),
     ];
     let task = (*is_for_task || book.has_own_tasks()).then(|| task_form(page, book));
@@ -107,12 +107,16 @@ fn task_form(page: Page, book: &Arc<Gradebook>) -> El {
 
 /// Says that these hand-ins have replaced others, and offers to grade both batches together.
 fn earlier_batch(page: Page, book: &Arc<Gradebook>) -> Option<El> {
-    let earlier = page.gradebook_settings.with_untracked(|settings| settings.earlier.clone())?;
+    let earlier =
+        page.gradebook_settings.with_untracked(|it| Some(Arc::clone(&it.earlier.as_ref()?.report)))?;
     let n = earlier.book.rows().iter().filter(|row| !book.has_file(row)).count();
     let book = Arc::clone(book);
     let add = move || {
         lent::add_earlier(&earlier.lent);
-        spawn_local(hand_in::grade_book(page, book.joined_with(&earlier.book), Against::Usual));
+        let joined = book.joined_with(&earlier.book);
+        // The open report has other indices, and must not show these choices.
+        page.gradebook_settings.try_update_untracked(|settings| settings.include_earlier(&joined));
+        spawn_local(hand_in::grade_book(page, joined, Against::Usual));
     };
     (n > 0).then(|| {
         el("div")
@@ -208,7 +212,7 @@ fn points_table(book: &Arc<Gradebook>, notes: &[Notes], grades: Option<Grades>) 
 
 fn row(book: &Arc<Gradebook>, index: usize, notes: &Notes, shows_total: bool) -> El {
     let row = &book.rows()[index];
-    let problem = Some(book.describe_problem(row)).filter(|why| !why.is_empty());
+    let problem = Some(without_options(&book.describe_problem(row))).filter(|why| !why.is_empty());
     let graded = Arc::clone(book);
     let marks = move || {
         let row = &graded.rows()[index];

@@ -4,12 +4,14 @@ use std::sync::Arc;
 
 use js_sys::{Array, Function, Object, Reflect, Uint8Array};
 use lightcone_app::hand_in::Gradebook;
-use lightcone_app::hand_in::roster::{self, CODE_PAGES, DoubtfulMatch, ImportFile, Roster, Target};
+use lightcone_app::hand_in::roster::{
+    self, CODE_PAGES, Decision, Decisions, DoubtfulMatch, ImportFile, Roster, Target,
+};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Event, HtmlElement, HtmlSelectElement};
 
-use super::gradebook::{CSV, check_box, collapsed, error, text_input, warnings};
+use super::gradebook::{self, CSV, collapsed, error, text_input, warnings};
 use super::{field, file_input};
 use crate::kit::dom;
 use crate::kit::double_tap::once;
@@ -135,21 +137,26 @@ fn options(context: Context, roster: Roster) -> Vec<El> {
         outcome.with(|it| it.as_ref().map(|file| file.doubtful.clone()).unwrap_or_default())
     });
     let notes = move || outcome.with(|it| it.as_ref().map(notes).unwrap_or_default());
+    let awaits_maximum = move || {
+        lacks_maximum
+            && settings.with(|it| it.import.assignment.is_some() && it.import.maximum.trim().is_empty())
+    };
     let save = move || match outcome.get() {
         Ok(file) => vec![save_row(&context.file.name, file)],
+        Err(_) if awaits_maximum() => vec![el("p").class("small").text(say!("gradebook.give-maximum"))],
         Err(why) => vec![refusal(&why)],
     };
     vec![
         fields,
         el("div").attr("role", "status").shows(save),
-        // These are rebuilt apart from the rest, so that a ticked box keeps the focus.
+        // These are rebuilt apart from the rest, so that a chosen button keeps the focus.
         el("div").shows(move || confirmations(doubtful.get(), settings)),
         el("div").shows(notes),
     ]
 }
 
 fn import_file(mut roster: Roster, book: &Gradebook, settings: &Settings) -> Result<ImportFile, String> {
-    let ImportChoices { assignment, maximum, numbers, confirmed, .. } = &settings.import;
+    let ImportChoices { assignment, maximum, numbers, decisions, .. } = &settings.import;
     if let Some(heading) = numbers {
         roster.set_number_column(heading)?;
     }
@@ -157,7 +164,7 @@ fn import_file(mut roster: Roster, book: &Gradebook, settings: &Settings) -> Res
         Some(name) => Target::Existing { name, maximum: Some(maximum) },
         None => Target::New(&settings.column),
     };
-    roster.import_file(book, &settings.policy(book)?, target, confirmed)
+    roster.import_file(book, &settings.policy(book)?, target, decisions)
 }
 
 /// Builds a menu of `(value, label)` choices that edits `choice`. Its first item, `default`, stands for `None`.
@@ -183,9 +190,9 @@ fn select(
             if import.assignment != assignment {
                 import.maximum.clear();
             }
-            // Another column can lead to other students than those who were confirmed.
+            // Another column can lead to other students than those who were decided on.
             if import.numbers != numbers {
-                import.confirmed.clear();
+                import.decisions = Decisions::default();
             }
         });
     })
@@ -203,21 +210,20 @@ fn save_row(roster_name: &str, ImportFile { csv, count, summary, .. }: ImportFil
     el("div").class("row").child(save).child(el("b").text(&summary))
 }
 
-/// Builds a check box for each doubtful match.
+/// Builds a pair of radio buttons for each doubtful match.
 fn confirmations(matches: Vec<DoubtfulMatch>, settings: RwSignal<Settings>) -> Vec<El> {
     let title = (!matches.is_empty()).then(|| el("p").class("small").text(say!("gradebook.doubtful")));
-    let confirm = |doubtful: DoubtfulMatch| {
-        let is_confirmed = settings.with_untracked(|settings| doubtful.is_among(&settings.import.confirmed));
-        check_box(&say!("gradebook.confirm", claim = doubtful.claim), is_confirmed, move |is_confirmed| {
-            settings.update(|settings| {
-                settings.import.confirmed.retain(|file| !doubtful.files.contains(file));
-                if is_confirmed {
-                    settings.import.confirmed.extend(&doubtful.files);
-                }
-            });
-        })
+    let pair = |(index, DoubtfulMatch { files, claim, denial }): (usize, DoubtfulMatch)| {
+        let made = settings.with_untracked(|settings| settings.import.decisions.on(&files));
+        let one = |(decision, label): (Decision, String)| {
+            let files = files.clone();
+            gradebook::choice(Some(&format!("match-{index}")), &label, made == Some(decision), move |_| {
+                settings.update(|settings| settings.import.decisions.decide(&files, decision));
+            })
+        };
+        [(Decision::Confirmed, say!("gradebook.confirm", claim)), (Decision::Rejected, denial)].map(one)
     };
-    title.into_iter().chain(matches.into_iter().map(confirm)).collect()
+    title.into_iter().chain(matches.into_iter().enumerate().flat_map(pair)).collect()
 }
 
 fn notes(ImportFile { notes, warnings: others, missing, .. }: &ImportFile) -> Vec<El> {

@@ -23,6 +23,7 @@ use crate::session::page::Page;
 use crate::session::page::grading::{Grading, Report, RosterFile};
 use crate::session::teach::{open_report, own_lessons};
 use crate::shell::library::lent::{self, Lent};
+use crate::shell::library::made;
 
 /// The size in bytes up to which a dropped table is examined for a roster while no report is open.
 const MAX_EXAMINED: f64 = 1e6;
@@ -107,7 +108,7 @@ pub(crate) async fn take_roster(page: Page, files: &[File]) -> bool {
 fn start_batch(page: Page, roster: Option<RosterFile>) -> bool {
     let has_choices = page
         .gradebook_settings
-        .with_untracked(|it| !it.accepted.is_empty() || !it.import.confirmed.is_empty());
+        .with_untracked(|it| !it.accepted.is_empty() || !it.import.decisions.is_empty());
     if has_choices && !permit(Replacement::ReplaceReport) {
         return false;
     }
@@ -115,12 +116,7 @@ fn start_batch(page: Page, roster: Option<RosterFile>) -> bool {
         Some(Grading::Done(report)) => Some(report),
         _ => None,
     };
-    page.gradebook_settings.update(|settings| {
-        settings.earlier = earlier;
-        settings.accepted.clear();
-        settings.import.confirmed.clear();
-        settings.set_roster(roster);
-    });
+    page.gradebook_settings.update(|settings| settings.start_batch(earlier, roster));
     true
 }
 
@@ -195,11 +191,22 @@ async fn check(mut book: Gradebook, against: Against, show: &dyn Fn(Grading) -> 
     let differs = book.rows().iter().any(|row| row.names_other_course(&own));
     let other = match scope {
         Scope::All => Some((Scope::Unnamed, say!("hand-in.against-named").to_owned())),
-        Scope::Unnamed => {
-            Some((Scope::All, say!("hand-in.against-own", course = course_name(title, &own.lessons))))
-        }
+        Scope::Unnamed => Some((Scope::All, offer_of_course(title, &own.lessons, usual == Scope::Unnamed))),
         Scope::BuiltIn => None,
     };
     let other = if differs && !is_for_task { other } else { None };
     show(Grading::Done(Arc::new(Report { book: Arc::new(book), other, is_for_task, lent: lent::get() })))
+}
+
+/// Returns the label of the button that grades all hand-ins against `lessons`. If those are the teacher's draft, they
+/// include the files that were dropped for this report.
+fn offer_of_course(title: &str, lessons: &[&str], is_draft: bool) -> String {
+    let (draft, mut listed) = (made::draft(), lessons.to_vec());
+    listed.retain(|id| !is_draft || draft.entries.iter().any(|entry| entry.id == *id));
+    let (course, n) = (course_name(title, &listed), lessons.len() - listed.len());
+    match (listed.is_empty(), n) {
+        (_, 0) => say!("hand-in.against-own", course),
+        (true, _) => say!("hand-in.against-dropped", n),
+        (false, _) => say!("hand-in.against-own-and-dropped", course, n),
+    }
 }

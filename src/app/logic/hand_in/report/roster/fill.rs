@@ -6,7 +6,7 @@ use lightcone_words::say;
 
 use super::column::{Column, Target};
 use super::layout::Export;
-use super::matching::{Entry, Finding, Lookup, Verdict, closest_rows, finding};
+use super::matching::{Decisions, Entry, Finding, Lookup, Verdict, closest_rows, finding};
 use super::{POINTS_ROW, Roster, table};
 use crate::logic::hand_in::Gradebook;
 use crate::logic::hand_in::format::identity::Identity;
@@ -22,7 +22,7 @@ pub struct ImportFile {
     pub count: usize,
     /// A line that says how many students get a grade.
     pub summary: String,
-    /// The matches that count only if the teacher confirms them, including those that are confirmed.
+    /// The matches that count only if the teacher confirms them, including those that are already decided.
     pub doubtful: Vec<DoubtfulMatch>,
     /// One line for each student or hand-in whose grade is withheld or needs a look.
     pub notes: Vec<String>,
@@ -39,18 +39,13 @@ pub struct DoubtfulMatch {
     pub files: Vec<usize>,
     /// The statement that the teacher confirms.
     pub claim: String,
-}
-
-impl DoubtfulMatch {
-    /// Returns whether one of the files is among the `confirmed` ones.
-    pub fn is_among(&self, confirmed: &[usize]) -> bool {
-        self.files.iter().any(|file| confirmed.contains(file))
-    }
+    /// The opposite statement, with which the teacher rejects the match.
+    pub denial: String,
 }
 
 impl Roster {
     /// Builds the file that imports the grades in `book` into the column `target`. It omits every student who
-    /// has an entry there already. `confirmed` has the indices of the files whose doubtful match is confirmed.
+    /// has an entry there already.
     ///
     /// # Errors
     /// Fails if [`Gradebook::check_course`], [`Self::check_numbers`] or [`Self::check_target`] does, or if the
@@ -60,7 +55,7 @@ impl Roster {
         book: &Gradebook,
         policy: &Policy,
         target: Target<'_>,
-        confirmed: &[usize],
+        decisions: &Decisions,
     ) -> Result<ImportFile, String> {
         book.check_course()?;
         self.check_numbers()?;
@@ -70,7 +65,7 @@ impl Roster {
         let is_one_student =
             |one: &_, other: &_| closest_rows(one, &entries) == closest_rows(other, &entries);
         let students = book.students_if(policy, &is_one_student);
-        let lookups = Vec::from_iter(students.iter().map(|it| self.look_up(&entries, book, it, confirmed)));
+        let lookups = Vec::from_iter(students.iter().map(|it| self.look_up(&entries, book, it, decisions)));
 
         let (mut grades, mut missing, mut kept) = (Vec::new(), Vec::new(), 0_usize);
         // The reasons for missing grades come before the remarks on the others.
@@ -188,16 +183,18 @@ fn warnings_on(lookup: &Lookup<'_>, book: &Gradebook) -> Vec<String> {
 }
 
 fn doubtful_match(lookup: &Lookup<'_>, entries: &[Entry]) -> Option<DoubtfulMatch> {
-    if !matches!(lookup.verdict, Verdict::Doubtful | Verdict::Confirmed) {
+    if !matches!(lookup.verdict, Verdict::Doubtful | Verdict::Decided(_)) {
         return None;
     }
     let student = entries[*lookup.numbered.first()?].identity.says();
     let claim = say!("roster.claim", file = describe(lookup), student);
-    Some(DoubtfulMatch { files: lookup.student.files().collect(), claim })
+    let denial = say!("roster.denial", file = describe(lookup), student);
+    Some(DoubtfulMatch { files: lookup.student.files().collect(), claim, denial })
 }
 
 fn note_on_file(lookup: &Lookup<'_>, column: &Column) -> Option<String> {
-    let Verdict::Unmatched(why) = &lookup.verdict else { return None };
+    // An undecided match is listed as a question instead.
+    let why = lookup.why_unmatched().filter(|_| lookup.verdict != Verdict::Doubtful)?;
     let student = describe(lookup);
     Some(match grade_of(lookup, column) {
         Some(grade) => say!("roster.unmatched-grade", student, why, grade),

@@ -12,6 +12,44 @@ use crate::logic::hand_in::format::numerals;
 use crate::logic::hand_in::report::students::Student;
 use crate::logic::hand_in::{Gradebook, Row};
 
+/// The teacher's decision on a doubtful match.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Decision {
+    /// The hand-in belongs to the student whose number it has.
+    Confirmed,
+    /// The hand-in is somebody else's.
+    Rejected,
+}
+
+/// The decisions on doubtful matches, each with the index of a file in [`Gradebook::rows`].
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Decisions(Vec<(usize, Decision)>);
+
+impl Decisions {
+    /// Returns whether nothing has been decided.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Returns the decision on the match of one student's `files`, if any.
+    pub fn on(&self, files: &[usize]) -> Option<Decision> {
+        self.0.iter().find(|(file, _)| files.contains(file)).map(|(_, decision)| *decision)
+    }
+
+    /// Decides the match of one student's `files`, in place of any earlier decision.
+    pub fn decide(&mut self, files: &[usize], decision: Decision) {
+        self.0.retain(|(file, _)| !files.contains(file));
+        self.0.extend(files.iter().map(|file| (*file, decision)));
+    }
+
+    /// Adds the `earlier` decisions, which were made in the book `from`, on the files that the book `to` also has.
+    pub fn carry_over(&mut self, earlier: &Self, from: &Gradebook, to: &Gradebook) {
+        let moved =
+            |&(file, decision): &(usize, Decision)| Some((to.position_of(from.rows().get(file)?)?, decision));
+        self.0.extend(earlier.0.iter().filter_map(moved));
+    }
+}
+
 /// A student on the roster.
 pub(super) struct Entry {
     /// The index in [`Roster::rows`].
@@ -42,8 +80,8 @@ pub(super) enum Verdict {
     Certain,
     /// The name neither confirms nor contradicts the number, like a nickname or a name in another script.
     Doubtful,
-    /// The match was doubtful, and the teacher has confirmed it.
-    Confirmed,
+    /// The match was doubtful, and the teacher has decided it.
+    Decided(Decision),
     /// The hand-in belongs to no student, for this reason.
     Unmatched(String),
 }
@@ -66,7 +104,8 @@ impl Lookup<'_> {
     /// Returns why the hand-in was not matched, or `None` if it was.
     pub(super) fn why_unmatched(&self) -> Option<&str> {
         match &self.verdict {
-            Verdict::Certain | Verdict::Confirmed => None,
+            Verdict::Certain | Verdict::Decided(Decision::Confirmed) => None,
+            Verdict::Decided(Decision::Rejected) => Some(say!("roster.rejected")),
             Verdict::Doubtful => Some(say!("roster.unconfirmed")),
             Verdict::Unmatched(why) => Some(why),
         }
@@ -74,7 +113,7 @@ impl Lookup<'_> {
 
     /// Returns the index of the entry that the hand-in was matched to.
     fn entry(&self) -> Option<usize> {
-        if matches!(self.verdict, Verdict::Certain | Verdict::Confirmed) {
+        if matches!(self.verdict, Verdict::Certain | Verdict::Decided(Decision::Confirmed)) {
             self.numbered.first().copied()
         } else {
             None
@@ -101,14 +140,13 @@ impl Roster {
         entries
     }
 
-    /// Looks up a student's hand-in by its number. A name alone never matches. `confirmed` has the indices of
-    /// the files whose doubtful match the teacher has confirmed.
+    /// Looks up a student's hand-in by its number. A name alone never matches.
     pub(super) fn look_up<'a>(
         &self,
         entries: &[Entry],
         book: &'a Gradebook,
         student: &'a Student,
-        confirmed: &[usize],
+        decisions: &Decisions,
     ) -> Lookup<'a> {
         let file = &book.rows()[student.row];
         let (spelling, number) = (file.spelling(), numerals::student_number(&file.student_number()));
@@ -131,7 +169,9 @@ impl Roster {
                 None => say!("roster.unknown-number").to_owned(),
             }),
             (_, [index]) => match check_name(&spelling, &entries[*index], entries) {
-                Verdict::Doubtful if student.files().any(|it| confirmed.contains(&it)) => Verdict::Confirmed,
+                Verdict::Doubtful => {
+                    decisions.on(&Vec::from_iter(student.files())).map_or(Verdict::Doubtful, Verdict::Decided)
+                }
                 verdict => verdict,
             },
             _ => Verdict::Unmatched(say!("roster.repeated-number").to_owned()),
@@ -185,7 +225,9 @@ fn check_name(own: &Spelling, entry: &Entry, entries: &[Entry]) -> Verdict {
 pub(super) fn finding<'a>(index: usize, entries: &[Entry], lookups: &'a [Lookup<'a>]) -> Finding<'a> {
     let name = &entries[index].name;
     let mut own = Vec::from_iter(lookups.iter().filter(|it| it.entry() == Some(index)));
-    let mut unmatched = lookups.iter().filter(|it| it.entry().is_none());
+    let is_rejected =
+        |it: &Lookup<'_>| it.verdict == Verdict::Decided(Decision::Rejected) && it.numbered == [index];
+    let mut unmatched = lookups.iter().filter(|it| it.entry().is_none() && !is_rejected(it));
     let Some(best) = (0..own.len()).rev().max_by_key(|at| own[*at].student.rank) else {
         if let Some(lookup) = unmatched.clone().find(|it| it.numbered.contains(&index)) {
             return Finding::SameNumber(lookup);
