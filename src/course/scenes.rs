@@ -34,6 +34,7 @@ pub mod history;
 mod legacy;
 pub mod loaded;
 pub mod narration;
+mod notes;
 pub(crate) mod on_board;
 pub mod plots;
 pub mod protocol_dials;
@@ -55,6 +56,7 @@ pub(crate) use classic::paxos::members as paxos_members;
 pub use dials::{DialOf, Dials};
 pub use legacy::is_legacy;
 pub use legacy::{delivery, real_causes};
+pub use notes::Notes;
 pub use run_spec::RunSpec;
 pub use scene::{Question, Scene, Stage};
 

@@ -101,7 +101,7 @@ fn assert_actions_are_recorded_again(model: &mut Model) {
 
 /// The inputs and trace hash of a run, which *Undo* must restore.
 struct Snapshot {
-    inputs: (Seed, Settings, Tape),
+    inputs: (Seed, Settings, Tape, Vec<u8>),
     /// The trace hash, or `None` if actions lie ahead, because a change of settings first moves past those.
     hash: Option<String>,
 }
@@ -111,7 +111,7 @@ impl Snapshot {
         let run = model.spec();
         let is_past_actions = model.position().actions == run.tape.actions().len();
         let hash = is_past_actions.then(|| model.trace().hash().to_string());
-        Self { inputs: (run.seed, run.settings().clone(), run.tape), hash }
+        Self { inputs: (run.seed, run.settings().clone(), run.tape.clone(), run.inactive().to_vec()), hash }
     }
 
     fn assert_restored(&self, model: &Model) {

@@ -7,6 +7,7 @@ mod arrows;
 mod busy;
 mod by_hand;
 mod captions;
+mod carried;
 pub(crate) mod compiled;
 mod controls;
 mod defences;

@@ -16,7 +16,7 @@ use std::cell::{OnceCell, Ref, RefCell};
 use std::sync::Arc;
 
 use lightcone_analysis::{Causality, Stamps};
-use lightcone_course::scenes::{Finding, RunSpec};
+use lightcone_course::scenes::{Finding, Notes, RunSpec};
 use lightcone_engine::base::{MessageId, TrueTime};
 use lightcone_engine::sim::{Act, Ended, Engine, MessageRef, Position, Recording, Settings, Tape, Trace};
 
@@ -271,6 +271,7 @@ impl Session {
     pub(crate) fn act(&mut self, act: &Act) -> Result<(), String> {
         let kept =
             Position { turn: self.trace().kept_turns(), actions: self.engine().tape().actions().len() };
+        self.spec.set_notes(Notes::default());
         self.revision = Revision::fresh();
         match self.history.act(self.position(), kept, act) {
             Some(branch) => {
@@ -338,12 +339,20 @@ impl Session {
         true
     }
 
-    /// Returns whether the current run has the same seed, program, settings and tape as `spec`. Caches compare
+    /// Returns whether the current run has the same seed, program, settings and actions as `spec`. Caches compare
     /// the [`Revision`] instead.
     pub(crate) fn is_run_of(&self, spec: &RunSpec) -> bool {
         self.has_inputs_of(spec)
             && self.spec.settings() == spec.settings()
             && *self.engine().tape() == spec.tape
+            && self.spec.inactive() == spec.inactive()
+    }
+
+    /// Replaces the run's notes, which leaves its simulation as it is.
+    pub(crate) fn set_notes(&mut self, notes: Notes) {
+        self.spec.tape = self.engine().tape().clone();
+        self.spec.set_notes(notes);
+        self.revision = Revision::fresh();
     }
 
     /// Returns whether `spec` has this session's seed, program and drawing, which all its branches share.

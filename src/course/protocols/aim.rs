@@ -83,6 +83,14 @@ impl Aim {
         self.search_runs.unwrap_or(SEARCH_RUNS)
     }
 
+    /// Returns whether the protocol needs a majority of some nodes, and lacks it while the nodes `down` stay crashed.
+    pub(super) fn lacks_majority(&self, trace: &Trace, down: &[NodeId]) -> bool {
+        self.tolerated.iter().filter(|it| matches!(it.0, Share::Minority)).any(|(_, group)| {
+            let members = Vec::from_iter(down.iter().copied().filter(|it| group.contains(&trace.name(*it))));
+            !self.tolerates(trace, &members)
+        })
+    }
+
     /// Returns whether the protocol claims to make progress while the nodes `down` stay crashed.
     pub(super) fn tolerates(&self, trace: &Trace, down: &[NodeId]) -> bool {
         down.iter().all(|node| {

@@ -47,7 +47,8 @@ pub struct Question {
     pub budget: u64,
     /// The safeguards that `run` lacks, and on which a failure may be blamed.
     pub struck: Vec<&'static Safeguard>,
-    /// Returns a run with these safeguards restored, and its actions carried over as the Lab does.
+    /// Returns a run with these safeguards restored, and its actions carried over as the Lab does. Returns `None`
+    /// unless it suffers the same faults.
     pub restore: fn(&Protocol, &RunSpec, &[&Safeguard]) -> Option<RunSpec>,
     /// A task whose rules and goal a failure must meet. The search then goes on until it beats the task's target.
     pub task: Option<Arc<ProtocolTask>>,

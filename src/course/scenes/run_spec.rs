@@ -10,6 +10,7 @@ use lightcone_faults as faults;
 use lightcone_words::say;
 
 use super::drawing::Plan;
+use super::notes::NotedRun;
 use super::sandbox::workload::workload_plan;
 use super::sandbox::{Source, node_count};
 use super::{Dials, Evidence, Finding, Scene, Stage, debris, given_disks, on_board, protocol_dials, struck};
@@ -30,6 +31,8 @@ pub struct RunSpec {
     pub(super) program: Option<Arc<Source>>,
     /// The user's drawing, if the scene runs one.
     pub(super) drawing: Option<Arc<Plan>>,
+    /// The notes that were last set, which may belong to earlier inputs.
+    pub(super) noted: Option<Arc<NotedRun>>,
 }
 
 impl RunSpec {
@@ -42,6 +45,7 @@ impl RunSpec {
             tape: Tape::default(),
             program: None,
             drawing: None,
+            noted: None,
         }
     }
 

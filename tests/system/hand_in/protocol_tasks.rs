@@ -293,7 +293,7 @@ fn starting_faults_are_recognised_after_a_change_in_the_lab() {
                 let offer = edits::of_message(&model, trace.message_ref(message, 0)).into_iter().nth(nth % 3);
                 let Some(edit @ Edit::Message(_)) = offer.and_then(|it| it.edit) else { continue };
                 edits::apply(&mut model, &edit);
-                // The Lab drops an action whose event no longer happens.
+                // An action whose message is no longer sent becomes inactive.
                 if count(&model.spec()) == count(&start) + 1 {
                     let faults = task.faults(&model.spec());
                     kept += 1;

@@ -205,15 +205,18 @@ fn only_servers_outside_a_task_have_an_editable_disk() {
 }
 
 #[test]
-fn lower_count_drops_the_disks_of_its_nodes_and_the_votes_for_them() {
+fn lower_count_sets_aside_the_disks_of_its_nodes_and_the_votes_for_them() {
     let mut model = lab("raft");
     set_servers(&mut model, "5");
     edit(&mut model, &[(0, 1, "2"), (0, 2, "S5"), (1, 2, "S1"), (4, 1, "2")]).unwrap();
     set_servers(&mut model, "3");
     assert_eq!(given(&model), ["S1.term=2", "S2.vote=1"]);
     assert_eq!(disks::form(&model).unwrap().columns[2].options.len(), 4);
+    assert!(model.status.contains("kept until they return"), "{}", model.status);
+    let mut visited = super::addresses::visit(&super::addresses::fragment(&model));
+    set_servers(&mut visited, "5");
     undo::undo(&mut model);
-    assert_eq!(given(&model).len(), 4);
+    assert_eq!((given(&model).len(), given(&visited)), (4, given(&model)));
 }
 
 #[test]

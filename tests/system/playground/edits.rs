@@ -92,13 +92,14 @@ fn crash_stays_with_a_decision_that_turns_out_differently() {
 }
 
 #[test]
-fn action_whose_event_no_longer_happens_is_removed_with_an_explanation() {
+fn crash_whose_event_no_longer_happens_keeps_its_time_with_an_explanation() {
     let mut model = opened(COMMIT);
     let vote = events(&model, NodeId(1), EventKind::Send)[0];
+    let voted = model.trace().at(vote);
     edit(&mut model, &Edit::Act(When::Event(vote), Act::Crash(NodeId(1))));
     edit(&mut model, &Edit::Act(When::Now, Act::Restart(NodeId(1))));
     edit(&mut model, &Edit::Act(When::Start, Act::Crash(COORDINATOR)));
-    assert_eq!(events(&model, NodeId(1), EventKind::Crash), []);
+    assert_eq!(time_of(&model, NodeId(1), EventKind::Crash), voted);
     let says = effect::sentence(&model).unwrap_or_default();
     assert_eq!(says.matches("no longer happens").count(), 1, "{says}");
 }
@@ -229,7 +230,8 @@ fn action_on_a_message_that_the_network_loses_is_explained_by_its_label() {
     edit(&mut lossy, &Edit::Message(Act::Duplicate(name)));
     let says = effect::sentence(&lossy).unwrap_or_default();
     assert!(
-        says.starts_with("Your action on “commit” was removed, because the network has already lost"),
+        says.starts_with("The duplication of “commit” from Coordinator to ")
+            && says.contains("is not possible, because the network has already lost"),
         "{says}"
     );
 }

@@ -61,6 +61,8 @@ fn check(id: &str, rules: &'static Rules, safeguard: &Safeguard) -> Result<(), S
     let mut model = visit(&format!("#home/{id}"));
     safeguards::play(&mut model, &reviewed);
     let (without, actions) = (finish(&mut model), action_count(&model));
+    let open = protocols::load(id)?;
+    let is_blamed = safeguards::protected(&open, &model.spec(), &[safeguard]).contains(&safeguard.property);
     let stops = reviewed.scenario.key_events(model.trace());
     if is_printed {
         println!("Without {}:\n{}", safeguard.id, describe(&model));
@@ -81,6 +83,15 @@ fn check(id: &str, rules: &'static Rules, safeguard: &Safeguard) -> Result<(), S
         (Some(Verdict::Holds | Verdict::Undecided), _) => "the property does not fail without the safeguard",
         (_, restored) if restored != Some(Verdict::Holds) => "the property does not hold with the safeguard",
         _ if with.iter().any(Property::is_harmful) => "another property is violated with the safeguard",
+        _ if action_count(&model) != actions => {
+            return Err(format!(
+                "actions are inactive with the safeguard: {:?}",
+                protocol::inactive::names(&model)
+            ));
+        }
+        _ if !is_blamed && with.iter().all(|it| it.is_harmless() || it.verdict == Verdict::Holds) => {
+            "the failure is not blamed on the strike"
+        }
         _ if stops.len() < reviewed.scenario.key_event_count() => "a stop does not occur before the run ends",
         _ if !has_sentence && safeguard.setting().is_none() => "the safeguard has no `would` line",
         _ if safeguard.title.chars().count() > MAX_TITLE_LENGTH => "the title is too long",

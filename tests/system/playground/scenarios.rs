@@ -144,16 +144,14 @@ fn raft_headline_follows_the_users_last_action() {
 }
 
 #[test]
-fn five_raft_servers_start_without_earlier_actions_and_the_client_still_writes() {
+fn five_raft_servers_keep_the_clients_write() {
     let mut model = open("raft");
     press(&mut model, "Write");
     let with_three = model.trace().hash();
     set(&mut model, "raft.nodes", 1);
-    assert_eq!((model.trace().nodes(), model.spec().tape.actions().len()), (6, 0));
+    assert_eq!(model.trace().nodes(), 6);
     assert!(model.staging().cards.iter().all(|card| !card.rows.is_empty()));
-    press(&mut model, "Write");
     assert!(headline(&model).starts_with("Vega leads, and the write x=2 is committed."));
-    undo::undo(&mut model);
     undo::undo(&mut model);
     assert_eq!(model.trace().hash(), with_three);
 }

@@ -31,7 +31,7 @@ fn dots_of(model: &Model, name: &str) -> Vec<EventId> {
 }
 
 #[test]
-fn notice_names_the_removed_action_and_its_dot_by_the_arrows_label() {
+fn notice_names_the_action_and_its_lost_dot_by_the_arrows_label() {
     let mut model = opened("raft");
     let is_ack = |it: &EventId| model.trace().label(*it) == "ack 2";
     let dot = dots_of(&model, "Vega").into_iter().rfind(is_ack).expect("an acknowledgement");

@@ -138,7 +138,7 @@ impl Link {
             .map_err(|_| BadLink::Damaged(say!("link.it-has-characters-that")))?;
         let (fields, further) = unpack_with_view::<Fields<D>, D>(&packed)?;
         let mut link = fields.check()?;
-        further.check(&mut link.view, &link.spec)?;
+        further.check(&mut link.view, &mut link.spec)?;
         // Compared branches belong to the session that created the link, not to the one that opens it.
         link.view.beside.rename_linked_branches();
         Ok(link)

@@ -83,12 +83,14 @@ fn run_plan(model: &mut Model, plan: Plan) -> Result<(), String> {
     let mut settings = earlier.settings().clone();
     let is_alike = earlier.drawing().is_some_and(|old| has_same_events(old, &plan));
     let pinned = model.pinned().cloned();
+    let notes = earlier.notes().filter(|_| is_alike).cloned().unwrap_or_default();
     if is_alike {
         run.tape = earlier.tape;
     } else {
         settings.dials.remove(drawing::FLIPPED_DIAL);
     }
     run.set(settings).map_err(|bad| bad.0)?;
+    run.set_notes(notes);
     open_plan(model, &plan);
     if !model.session.is_run_of(&run) {
         model.load_run(&run);
@@ -250,7 +252,7 @@ fn load_another_outcome(model: &mut Model, open: &Protocol) {
         return effect::record_status(model);
     }
     protocol::show_outcome(model);
-    let schedule = model.schedule();
+    let Some(carrier) = protocol::carrier(model) else { return };
     let differences = |run: &RunSpec| {
         let recording = protocol::record_until(run, open.end(run));
         let comparison = drawing::compare_trace(run, recording.engine().trace());
@@ -268,8 +270,7 @@ fn load_another_outcome(model: &mut Model, open: &Protocol) {
         (1..=SEEDS).map(|offset| {
             let mut run = start.clone();
             run.seed = Seed(shown.seed.0.wrapping_add(offset));
-            run.tape = schedule.record(&run).tape;
-            run
+            carrier.carry(run).run
         })
     });
     let mut found = None;

@@ -8,7 +8,7 @@ mod search;
 pub(super) mod trial;
 
 use lightcone_course::scenes::RunSpec;
-use lightcone_engine::sim::{FaultKind, Position};
+use lightcone_engine::sim::{FaultKind, Position, Tape};
 
 pub(crate) use self::candidates::DAY;
 use self::trial::Bench;
@@ -17,6 +17,7 @@ use crate::logic::address::link::former_defaults::{LATE_YES, STALE_EXPIRY};
 use crate::logic::queries::subject::Subject;
 use crate::state::page::Dials;
 use crate::state::session::Change;
+use crate::state::session::schedule::{has_same_settings, origin_of};
 use crate::{Model, Msg};
 
 /// The scenes whose authors have tuned every fault.
@@ -73,9 +74,18 @@ pub(super) fn with_bench<T>(model: &Model, fault: &str, using: impl FnOnce(&Benc
     let id = lightcone_faults::find(fault).map(|entry| entry.id);
     let protocol = protocol::current(model).map(|it| &**it);
     let change = Change { says: String::new(), fault: id, dial: None };
-    let schedule = change.prune(model.schedule());
-    let tape_for = |run: &RunSpec| schedule.tape_for(run, model.session.resting_instant(), trial::MAX_TURNS);
-    using(&Bench { fault, protocol, tape_for: &tape_for })
+    let tape_for: &dyn Fn(&RunSpec) -> (Tape, bool) = if let Some(carrier) = protocol::carrier(model) {
+        let carrier = carrier.without(|act| change.supersedes(act));
+        &move |run: &RunSpec| {
+            let carried = carrier.carry(run.clone());
+            (carried.run.tape, carried.has_same_faults)
+        }
+    } else {
+        let (schedule, until) =
+            (change.prune(model.session.timed_schedule()), model.session.resting_instant());
+        &move |run: &RunSpec| (schedule.tape_for(run, until, trial::MAX_TURNS), true)
+    };
+    using(&Bench { fault, protocol, tape_for })
 }
 
 /// Returns whether fitting chose all the dials that the run sets for `faults`, rather than the user.
@@ -93,6 +103,19 @@ pub(super) fn is_fitted(model: &Model, faults: &[&str]) -> bool {
             || plain.set(settings).is_ok()
                 && with_bench(model, fault, |bench| search::candidates(bench, &plain).contains(&present))
     })
+}
+
+/// Returns the dials that `fault` had when the user last edited the actions, if turning it off in `run` leads back to
+/// that run. A new fit could differ, because it would take those actions into account.
+fn former_dials(model: &Model, run: &RunSpec, fault: &str) -> Option<Dials> {
+    let origin = origin_of(model.session.spec()).filter(|it| !is_held(it, fault))?;
+    let mut dials = origin.settings().dials.clone();
+    dials.retain(|name, _| name.split('.').next() == Some(fault));
+    let (mut flipped, mut settings) = (run.clone(), run.settings().clone());
+    settings.assume.insert(fault.to_owned(), false);
+    settings.dials.extend(dials.clone());
+    flipped.set(settings).ok()?;
+    has_same_settings(&flipped, &origin).then_some(dials)
 }
 
 /// Returns the run with the dials that `fault` needs after the flip, or `None` if they are invalid.
@@ -125,7 +148,8 @@ fn refitted(model: &mut Model, fault: &str, held: bool) -> Option<RunSpec> {
         return run.set(undefended).ok().map(|()| run);
     }
     if !held {
-        let fitted = with_original(with_bench(model, fault, |bench| search::fit(bench, &run)));
+        let fit = || with_original(with_bench(model, fault, |bench| search::fit(bench, &run)));
+        let fitted = former_dials(model, &run, fault).unwrap_or_else(fit);
         settings.dials.extend(fitted.clone());
         run.set(settings).ok()?;
         if !model.page.fitted.contains(&fitted) {

@@ -8,6 +8,7 @@ mod controls;
 pub mod edits;
 pub mod empty;
 pub mod hold;
+pub mod inactive;
 pub(crate) mod projection;
 pub mod receive;
 mod report;
@@ -21,7 +22,7 @@ use lightcone_course::protocols::{self, Property, Protocol};
 use lightcone_course::scenes::drawing::Plan;
 use lightcone_course::scenes::{self, RunSpec, Verdict};
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
-use lightcone_engine::sim::{Position, Settings, Tape, Trace};
+use lightcone_engine::sim::{Position, Settings, Trace};
 use lightcone_words::say;
 
 pub(crate) use self::acting::apply;
@@ -39,7 +40,7 @@ use crate::logic::queries::Caption;
 pub use crate::state::lab::protocol::current;
 use crate::state::lab::protocol::{OpenProtocol, RunPoint};
 use crate::state::lab::timeline::Timeline;
-use crate::state::session::schedule::{Schedule, Source};
+use crate::state::session::schedule::{Carried, Carrier, Schedule, Source};
 use crate::state::view::view_of;
 use crate::{LessonMsg, Link, Model, Msg, Pace, Panel, Selection, View, ViewAs, restore};
 
@@ -53,6 +54,12 @@ const SCENARIO_MARGIN: Duration = Duration(1);
 /// Returns the actions on the open protocol's run, if any, each tied to its event.
 pub(crate) fn schedule(model: &Model) -> Option<Schedule> {
     with_source(model, |source| Schedule::by_event(source, model.engine().tape().actions()))
+}
+
+/// Returns the actions on the open protocol's run, if any, ready to be carried into a run with other settings.
+pub(crate) fn carrier(model: &Model) -> Option<Carrier> {
+    let open = current(model)?;
+    with_source(model, |source| Carrier::of(open, &model.spec(), Some(source)))
 }
 
 /// Calls `using` with the open protocol's whole run, if any.
@@ -214,21 +221,21 @@ pub(crate) fn changes_nodes(model: &Model, run: &RunSpec) -> bool {
     model.protocol.is_some() && run.setup().nodes.len() != model.engine().setup().nodes.len()
 }
 
-/// Shows `run` without its actions, as one undo step. Actions refer to nodes by index, so they cannot be kept
-/// when the number of nodes changes. `status` describes the change.
-pub(crate) fn restart_with(model: &mut Model, mut run: RunSpec, mut status: String) {
-    if !model.engine().tape().actions().is_empty() {
-        status = say!("protocol.resized").to_owned();
-    }
-    run.tape = Tape::default();
-    run.drop_absent_disks();
+/// Shows `run`, which has another number of nodes, with the user's actions. `status` describes the change.
+pub(crate) fn resize(model: &mut Model, run: RunSpec, status: String) {
+    let Some(Carried { run, notices, .. }) = carrier(model).map(|it| it.carry(run)) else { return };
+    replace(model, &run, [vec![status], notices].concat().join(" "), hold::is_held(model));
+}
+
+/// Shows `run` as one undo step, up to its last step by hand if it `stays_held`. `status` describes the change.
+fn replace(model: &mut Model, run: &RunSpec, status: String, stays_held: bool) {
     model.view.selection = Selection::Nothing;
     model.view.second = None;
     model.change_run(ChangeKind::Edit, |model| {
         model.session.cancel_rerun();
-        model.load_run(&run);
+        model.load_run(run);
     });
-    show_outcome(model);
+    hold::show_changed(model, stays_held);
     model.status = status;
     effect::record_status(model);
     predict::restart(model);

@@ -6,7 +6,7 @@
 pub(crate) mod of_run;
 
 use lightcone_course::protocols::rules::{self, ReviewedRun, Safeguard};
-use lightcone_course::protocols::{Property, Protocol, Scenario, record_past};
+use lightcone_course::protocols::{Property, Protocol, Scenario};
 use lightcone_course::scenes::{RunSpec, Verdict};
 use lightcone_words::{say, translate};
 
@@ -15,7 +15,7 @@ use super::rules::panel;
 use super::{loaded, pin, protocol, scenario, search, settings};
 use crate::state::msg::view::InstrumentMsg;
 use crate::state::session::Change;
-use crate::state::session::schedule::{Schedule, Source};
+use crate::state::session::schedule::{Carried, Carrier};
 use crate::{Model, Selection};
 
 /// A failed property, and the sentence that blames the struck safeguards for it.
@@ -163,23 +163,21 @@ pub fn compare(model: &mut Model) {
         return;
     }
     let Some(open) = protocol::current(model) else { return };
-    let Some(restored) = restored_run(open, &model.spec(), &struck) else { return };
+    let Some(restored) = restore(open, &model.spec(), &struck) else { return };
     model.update_instrument(InstrumentMsg::Show(None));
-    model.pin(&restored);
+    model.pin(&restored.run);
     protocol::show_outcome(model);
 }
 
-/// Returns `run` with the `struck` safeguards restored, and with each action moved with its event.
+/// Returns `run` with the `struck` safeguards restored, as *Restore* would make it.
+fn restore(protocol: &Protocol, run: &RunSpec, struck: &[&Safeguard]) -> Option<Carried> {
+    let restored = struck.iter().try_fold(run.clone(), |run, it| it.restore(&run).ok())?;
+    Some(Carrier::of(protocol, run, None).carry(restored))
+}
+
+/// Returns `run` with the `struck` safeguards restored, unless it then suffers other faults and so proves nothing.
 pub(super) fn restored_run(protocol: &Protocol, run: &RunSpec, struck: &[&Safeguard]) -> Option<RunSpec> {
-    let mut restored = run.clone();
-    for safeguard in struck {
-        restored = safeguard.restore(&restored).ok()?;
-    }
-    let recording = record_past(run, protocol.end(run));
-    let engine = recording.engine();
-    let source = Source { trace: engine.trace(), hidden: &protocol.run.picture.without, engine };
-    restored.tape = Schedule::by_event(source, run.tape.actions()).record(&restored).tape;
-    Some(restored)
+    restore(protocol, run, struck).filter(|it| it.has_same_faults).map(|it| it.run)
 }
 
 /// Returns the IDs of the properties that hold in `run` with the `struck` safeguards restored. There are none unless

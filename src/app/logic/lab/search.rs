@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use lightcone_course::protocols::Protocol;
 use lightcone_course::protocols::search::{Failure, Goal, Question, Search, Stall, Tried, fitted_budget};
-use lightcone_course::scenes::RunSpec;
+use lightcone_course::scenes::{Notes, RunSpec};
 use lightcone_diagram::words::{carried, without_margin};
 use lightcone_engine::base::{Duration, NodeId, Seed};
 use lightcone_engine::sim::{Act, Engine, MessageRef};
@@ -21,7 +21,8 @@ use crate::state::titles;
 use crate::{Model, message_named};
 
 /// Returns the question whether `run` can fail, with the protocol's default budget fitted to the run's length.
-pub fn question(protocol: &Arc<Protocol>, run: RunSpec, property: Option<&'static str>) -> Question {
+pub fn question(protocol: &Arc<Protocol>, mut run: RunSpec, property: Option<&'static str>) -> Question {
+    run.set_notes(Notes::default());
     Question {
         protocol: Arc::clone(protocol),
         struck: safeguards::struck_in(protocol, &run),

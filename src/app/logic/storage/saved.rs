@@ -220,7 +220,7 @@ fn restore_with(text: &str, apply_defaults: fn(&mut RunSpec, &mut View)) -> Resu
     let mut link =
         links.into_iter().nth(saved.current as usize).ok_or_else(|| bad(say!("saved.it-has-no-branch")))?;
     let mut view = link.view;
-    further.check(&mut view, &link.spec).map_err(BadSession::from)?;
+    further.check(&mut view, &mut link.spec).map_err(BadSession::from)?;
     apply_defaults(&mut link.spec, &mut view);
     let mut model = Model::with(Session::with_history(link.spec, history), view);
     model.speed = crate::Speed(Duration(saved.speed));

@@ -91,7 +91,8 @@ impl Model {
                 schedule.forget_delivery(name);
                 protocol::with_source(self, |source| schedule.add_to_message(source, act));
             }
-            self.session.begin_rerun(self.spec(), &schedule, self.shown_now(), change);
+            let (run, recorded) = schedule.record_edit(self.spec());
+            self.session.begin_replay(run, recorded.missing, self.shown_now(), change);
             return self.advance_rerun(MAX_SYNC_TURNS);
         }
         let scripted = self.present_run().map_or(&[][..], |shown| shown.spec.tape.actions());

@@ -12,6 +12,7 @@ use crate::logic::lesson::{self, step_view};
 use crate::logic::queries;
 pub(crate) use crate::state::session::playback::MAX_SYNC_TURNS;
 use crate::state::session::playback::Pace;
+use crate::state::session::schedule::Carried;
 use crate::state::session::{Change, StableSelection};
 use crate::state::view::Selection;
 
@@ -33,7 +34,7 @@ impl Model {
         }
         spec.clamp_dials();
         if protocol::changes_nodes(self, &spec) {
-            return protocol::restart_with(self, spec, change.says);
+            return protocol::resize(self, spec, change.says);
         }
         if let Pace::Planned(playing) = &self.pace {
             // Finish the step's playback first, since the change applies to its end.
@@ -45,8 +46,13 @@ impl Model {
             self.pace = Pace::Still;
         }
         self.pass_timed_acts();
-        let schedule = change.prune(self.schedule());
-        self.session.begin_rerun(spec, &schedule, self.shown_now(), change);
+        if let Some(carrier) = protocol::carrier(self) {
+            let Carried { run, notices, .. } = carrier.without(|act| change.supersedes(act)).carry(spec);
+            self.session.begin_replay(run, notices, self.shown_now(), change);
+        } else {
+            let schedule = change.prune(self.session.timed_schedule());
+            self.session.begin_rerun(spec, &schedule, self.shown_now(), change);
+        }
         self.advance_rerun(MAX_SYNC_TURNS);
     }
 

@@ -33,7 +33,7 @@ impl Change {
     }
 
     /// Returns whether this change replaces `act`, a recorded change to the same switch or dial.
-    fn supersedes(&self, act: &Act) -> bool {
+    pub(crate) fn supersedes(&self, act: &Act) -> bool {
         match act {
             Act::Assume { fault, .. } => self.fault == Some(fault) && self.dial.is_none(),
             Act::Turn { fault, dial, .. } => self.dial.as_deref() == Some(&format!("{fault}.{dial}")),
@@ -85,6 +85,18 @@ impl Session {
     ) {
         self.rerun =
             Some(PendingRun { recorder: schedule.start(&spec), spec, until: self.goal(shown), change });
+    }
+
+    /// Like [`Self::begin_rerun`], for a run that already has its actions. `notices` are the sentences about those.
+    pub(crate) fn begin_replay(
+        &mut self,
+        spec: RunSpec,
+        notices: Vec<String>,
+        shown: TrueTime,
+        change: Change,
+    ) {
+        let recorder = Recorder::replaying(&spec, notices);
+        self.rerun = Some(PendingRun { recorder, spec, until: self.goal(shown), change });
     }
 
     fn goal(&self, shown: TrueTime) -> Goal {

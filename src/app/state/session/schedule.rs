@@ -2,17 +2,25 @@
 //!
 //! A tape counts turns, so it means something else once an earlier action or a setting changes. A schedule is
 //! derived from the tape and its trace, and is recorded again for every change. [`Schedule::by_time`] and
-//! [`Schedule::by_event`] choose what the actions are tied to.
+//! [`Schedule::by_event`] choose what the actions are tied to. [`Carrier`] takes a protocol's or a drawing's actions
+//! into a run with other settings.
 
 pub(crate) mod by_hand;
+mod carry;
+mod inactive;
+mod nodes;
 mod notice;
 mod recorder;
 mod tracked;
 
+use lightcone_course::protocols::CommandTurn;
 use lightcone_diagram::is_left_out;
 use lightcone_engine::base::{Duration, EventId, MessageId, TrueTime};
 use lightcone_engine::sim::{Act, Action, Engine, EventKind, MessageRef, Tape, Trace};
+use serde::{Deserialize, Serialize};
 
+pub(crate) use self::carry::{Carried, Carrier, has_same_settings, origin_of};
+pub(crate) use self::inactive::inactive_names;
 pub(crate) use self::recorder::{Goal, Recorded, Recorder};
 use self::tracked::TrackedEvent;
 use super::message_named;
@@ -25,26 +33,34 @@ pub(crate) struct Schedule {
     pub interventions: Vec<Intervention>,
 }
 
-/// An action, and when to apply it.
-#[derive(Clone)]
+/// An action, and when to apply it. Links store an inactive one, and so depend on the order of these fields.
+#[derive(Clone, Serialize, Deserialize)]
 pub(crate) struct Intervention {
     pub act: Act,
     /// The time of the action in the run from which it was derived.
     pub at: TrueTime,
     /// The turn that it follows in that run.
+    #[serde(skip)]
     pub turn: u64,
-    /// Its index on that run's tape, or `None` for a new action.
+    /// Its index on that run's tape, or `None` for a new or inactive action.
+    #[serde(skip)]
     pub index: Option<usize>,
+    /// Whether it is inactive in that run.
+    #[serde(skip)]
+    is_inactive: bool,
     anchor: Anchor,
     /// The time at which its chain begins, if it is [ordered by hand](by_hand).
     chain_start: Option<TrueTime>,
     /// The send event of the message that `act` names, whose number may change.
     message: Option<TrackedEvent>,
-    /// The sentence to show if the action is removed because its dot no longer exists.
-    notice: Option<String>,
+    /// The action's name in a sentence. Empty if it is tied [by time](Schedule::by_time).
+    name: String,
+    /// The description of the dot that it is tied to, if the diagram has one.
+    dot: Option<String>,
 }
 
-#[derive(Clone)]
+/// What an action is tied to. Links depend on the order of the variants.
+#[derive(Clone, Serialize, Deserialize)]
 enum Anchor {
     /// Between the two turns around the intervention's time, after this many turns at that time. Unlike `Time`, it
     /// adds nothing to the tape. An action on a message waits until that is sent, and precedes its arrival.
@@ -81,17 +97,8 @@ impl Schedule {
             if !act.is_treason() {
                 let at = trace.turn_at(*turn);
                 let anchor = Anchor::Near(simultaneous(trace, at, *turn).count());
-                let (act, index) = (act.clone(), Some(index));
-                interventions.push(Intervention {
-                    act,
-                    at,
-                    turn: *turn,
-                    index,
-                    anchor,
-                    chain_start: None,
-                    message: None,
-                    notice: None,
-                });
+                let new = Intervention::new(act.clone(), *turn, at, anchor);
+                interventions.push(Intervention { index: Some(index), ..new });
             }
         }
         Self { preamble: tape.treason().actions().to_vec(), interventions }
@@ -105,6 +112,8 @@ impl Schedule {
         let mut schedule = Self { preamble: Vec::new(), interventions: Vec::new() };
         // The turn and time of the latest action that fixes a time.
         let mut pin = None;
+        // The times of the idle turns that no action has followed yet. A node may have a turn at such a time too.
+        let mut awaited = Vec::new();
         for (index, Action { after_turn, act }) in actions.iter().enumerate() {
             let turn = (*after_turn).min(source.trace.turns());
             let at = source.trace.turn_at(turn);
@@ -112,16 +121,23 @@ impl Schedule {
                 _ if *act == by_hand::MARK => {}
                 Act::Wait(until) => pin = Some((turn, at.max(*until))),
                 Act::Idle(until) if *until <= at => pin = Some((turn, at)),
-                Act::Idle(_) => {}
+                Act::Idle(until) => awaited.push(*until),
                 Act::Only { .. } | Act::Plan(_) if turn == 0 || act.is_treason() => {
                     schedule.preamble.push(Action { after_turn: 0, act: act.clone() });
                 }
                 _ if by_hand::is_marked(actions, index) => {
+                    awaited.retain(|until| *until > at);
                     let place = schedule.interventions.len();
                     schedule.insert_by_hand(source, place, (act.clone(), turn, at));
                     schedule.interventions[place].index = Some(index);
                 }
                 _ => {
+                    if !matches!(act, Act::Drop(_) | Act::Delay(..) | Act::Duplicate(_))
+                        && awaited.contains(&at)
+                    {
+                        awaited.retain(|until| *until > at);
+                        pin = pin.filter(|(pinned, _)| *pinned == turn).or(Some((turn, at)));
+                    }
                     let pinned_at = pin.filter(|(pinned, _)| *pinned == turn).map(|(_, at)| at);
                     let intervention = source.recognise(act.clone(), turn, pinned_at);
                     schedule.interventions.push(Intervention { index: Some(index), ..intervention });
@@ -135,6 +151,17 @@ impl Schedule {
     pub(crate) fn insert(&mut self, new: Intervention) {
         let index = self.interventions.partition_point(|it| it.turn <= new.turn);
         self.interventions.insert(index, new);
+    }
+
+    /// Prepares the removal of `command` from the run of `trace`. The actions on its messages go with it, and the other
+    /// actions that follow its events keep their times.
+    pub(crate) fn detach_from(&mut self, trace: &Trace, command: CommandTurn) {
+        self.interventions.retain_mut(|it| {
+            if !it.anchor.event().is_none_or(|event| event.outlasts(trace, command)) {
+                it.anchor = Anchor::Time(0);
+            }
+            it.message.as_mut().is_none_or(|sent| sent.outlasts(trace, command))
+        });
     }
 
     /// Removes the losses and delays of the message `name`.
@@ -156,17 +183,7 @@ impl Schedule {
 
     /// Adds `act`, which applies as soon as a message with its target's number is sent.
     pub(crate) fn add_by_number(&mut self, act: Act) {
-        let (at, anchor) = (TrueTime::ZERO, Anchor::Near(0));
-        self.interventions.push(Intervention {
-            act,
-            at,
-            turn: 0,
-            index: None,
-            anchor,
-            chain_start: None,
-            message: None,
-            notice: None,
-        });
+        self.interventions.push(Intervention::new(act, 0, TrueTime::ZERO, Anchor::Near(0)));
     }
 
     /// Makes the losses and delays follow their messages in `trace`, even if those are renumbered. A lesson's own
@@ -183,12 +200,46 @@ impl Schedule {
     }
 }
 
+impl Intervention {
+    const fn new(act: Act, turn: u64, at: TrueTime, anchor: Anchor) -> Self {
+        Self {
+            act,
+            at,
+            turn,
+            index: None,
+            is_inactive: false,
+            anchor,
+            chain_start: None,
+            message: None,
+            name: String::new(),
+            dot: None,
+        }
+    }
+
+    const fn is_new(&self) -> bool {
+        self.index.is_none() && !self.is_inactive
+    }
+
+    fn tracked(&mut self) -> impl Iterator<Item = &mut TrackedEvent> {
+        self.message.iter_mut().chain(self.anchor.event())
+    }
+}
+
+impl Anchor {
+    const fn event(&mut self) -> Option<&mut TrackedEvent> {
+        match self {
+            Self::After(event) | Self::Before(event) | Self::Overtaking(event) => Some(event),
+            Self::Near(_) | Self::Time(_) | Self::Arrival => None,
+        }
+    }
+}
+
 impl Source<'_> {
     /// Returns a new intervention that applies `act` at the time `at`, after `turn`.
     pub(crate) fn at_time(self, act: Act, turn: u64, at: TrueTime) -> Intervention {
-        let message = self.track_message(&act);
+        let (message, name) = (self.track_message(&act), self.name(&act, at));
         let anchor = Anchor::Time(turns_at(self.trace, at, turn));
-        Intervention { act, at, turn, index: None, anchor, chain_start: None, message, notice: None }
+        Intervention { message, name, ..Intervention::new(act, turn, at, anchor) }
     }
 
     /// Returns a new intervention that applies `act` directly after `turn`.
@@ -196,8 +247,7 @@ impl Source<'_> {
         let timed = self.at_time(act, turn, self.trace.turn_at(turn));
         match self.track_turn(turn) {
             Some((event, tracked)) => {
-                let notice = self.notice(&timed.act, event);
-                Intervention { anchor: Anchor::After(tracked), notice, ..timed }
+                Intervention { anchor: Anchor::After(tracked), dot: self.describe(event), ..timed }
             }
             None => timed,
         }
@@ -208,9 +258,8 @@ impl Source<'_> {
         let previous = turn.saturating_sub(1);
         match self.track_turn(turn) {
             Some((event, tracked)) => {
-                let notice = self.notice(&act, event);
                 let timed = self.at_time(act, previous, self.trace.turn_at(previous));
-                Intervention { anchor: Anchor::Before(tracked), notice, ..timed }
+                Intervention { anchor: Anchor::Before(tracked), dot: self.describe(event), ..timed }
             }
             None => self.after_turn(act, turn),
         }
@@ -278,10 +327,7 @@ impl Source<'_> {
     }
 
     fn track_message(self, act: &Act) -> Option<TrackedEvent> {
-        let sent = self.trace.sent(self.message_of(act)?)?;
-        let mut tracked = TrackedEvent::of(self.trace, sent);
-        tracked.label = self.drawn_label(sent).unwrap_or_default();
-        Some(tracked)
+        Some(TrackedEvent::of(self.trace, self.trace.sent(self.message_of(act)?)?))
     }
 
     fn message_of(self, act: &Act) -> Option<MessageId> {
@@ -305,6 +351,12 @@ pub(crate) fn repairs(repair: &Act, fault: &Act) -> bool {
         }
         _ => false,
     }
+}
+
+/// Returns whether `act` crashes, pauses or repairs. Such an action fails only if it has become redundant.
+const fn changes_status(act: &Act) -> bool {
+    use Act::{Crash, Heal, Join, Pause, Restart, Resume};
+    matches!(act, Crash(_) | Restart(_) | Pause(_) | Resume(_) | Join { .. } | Heal { .. })
 }
 
 /// Returns the message that `act` names, if any.

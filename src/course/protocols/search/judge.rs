@@ -62,10 +62,12 @@ impl Judge {
                 continue;
             }
             let is_final = matches!(state, PropertyState::Violated(..));
-            let crashed = left_crashed(played);
-            // The protocol evidently tolerates the crashes that do no harm with the safeguard restored.
+            let trace = played.engine.trace();
+            // Without a majority, the intact protocol is spared only if it happens to finish before the crashes.
+            let crashed = left_crashed(played).filter(|it| !protocol.aim.lacks_majority(trace, it));
+            // The protocol evidently tolerates any other crashes that do no harm with the safeguard restored.
             let may_be_blamed = (is_final || crashed.is_some()) && self.may_be_blamed(played, spec);
-            let is_tolerated = crashed.is_some_and(|it| protocol.aim.tolerates(played.engine.trace(), &it));
+            let is_tolerated = crashed.is_some_and(|it| protocol.aim.tolerates(trace, &it));
             attempt.is_stalled |= !is_final && !is_tolerated;
             let counts_unblamed =
                 (is_final || is_tolerated) && model.is_none_or(|it| !it.is_due_to_struck_rule);
@@ -91,7 +93,8 @@ impl Judge {
         attempt
     }
 
-    /// Returns the verdicts on the actions of `run` with the struck safeguards restored, if there are any.
+    /// Returns the verdicts on the actions of `run` with the struck safeguards restored, if there are any and
+    /// that run suffers the same faults.
     pub(super) fn restored_properties(&self, run: &RunSpec) -> Option<Vec<Property>> {
         Some(self.player.protocol.outcome(&restored(&self.question, run)?).properties)
     }

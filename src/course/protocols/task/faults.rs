@@ -70,7 +70,7 @@ pub(super) fn count(task: &ProtocolTask, run: &RunSpec) -> Faults {
     if actions.len() > start.tape.actions().len() + 2 * MAX_ACTIONS {
         return refused(Breach::TooLong);
     }
-    let (replay, given) = (Replay::of(run), Replay::of(start));
+    let (mut replay, given) = (Replay::of(run), Replay::of(start));
     let mut missing = Vec::from_iter((0..given.len()).filter(|index| !is_timing(given.act(*index))));
     let mut rules = Rules::new(task, run);
     let mut roles = Vec::new();
@@ -81,7 +81,10 @@ pub(super) fn count(task: &ProtocolTask, run: &RunSpec) -> Faults {
                 rules.note_given(&action.act);
                 roles.push(Role::Given);
             }
-            None => roles.push(rules.role(&action.act)),
+            None => {
+                replay.note_added(index);
+                roles.push(rules.role(&action.act));
+            }
         }
     }
     let breach = breach(task, run, &roles, missing.is_empty(), replay.len() == actions.len());

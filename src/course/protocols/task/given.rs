@@ -1,11 +1,13 @@
 //! Recognises a task's given actions in a learner's run.
 //!
 //! The learner's changes renumber turns and messages, and the Lab keeps each action with its event or its time. A
-//! given action is therefore recognised by those, and cannot be moved to a place where it does no harm.
+//! given action is therefore recognised by those, and cannot be moved to a place where it does no harm. The events that
+//! the learner's own commands cause never stand in for given ones.
 
 use lightcone_engine::base::{EventId, TrueTime};
 use lightcone_engine::sim::{Act, Action, Engine, EventKind, MessageRef, Trace};
 
+use crate::protocols::CommandTurn;
 use crate::scenes::RunSpec;
 
 /// A run that has been simulated up to its last action, or up to the first that cannot be applied.
@@ -14,6 +16,8 @@ pub(super) struct Replay<'a> {
     engine: Engine,
     /// The time of each action that was applied.
     times: Vec<TrueTime>,
+    /// The learner's commands so far.
+    added: Vec<CommandTurn>,
 }
 
 impl<'a> Replay<'a> {
@@ -27,7 +31,12 @@ impl<'a> Replay<'a> {
             }
             times.push(engine.now());
         }
-        Self { actions, engine, times }
+        Self { actions, engine, times, added: Vec::new() }
+    }
+
+    /// Notes that the action `index` is the learner's. Call this before asking about later actions.
+    pub(super) fn note_added(&mut self, index: usize) {
+        self.added.extend(CommandTurn::of(self.actions, index));
     }
 
     /// Returns the number of actions that were applied.
@@ -67,7 +76,7 @@ impl<'a> Replay<'a> {
         let (trace, given) = (self.engine.trace(), given.engine.trace());
         let sends = sending(trace, own).zip(sending(given, other));
         own.copy == other.copy
-            && sends.is_some_and(|(own, other)| counterparts(given, other, trace).contains(&Some(own)))
+            && sends.is_some_and(|(own, other)| self.counterparts(given, other).contains(&Some(own)))
     }
 
     /// Returns whether the action `index` follows the same event as the action `original` of `given`, or else has
@@ -80,7 +89,7 @@ impl<'a> Replay<'a> {
             if is_of_action(other.kind(event)) {
                 break;
             }
-            for own in counterparts(other, event, trace).into_iter().flatten() {
+            for own in self.counterparts(other, event).into_iter().flatten() {
                 if trace.turn_of(own) == turn {
                     return true;
                 }
@@ -88,6 +97,25 @@ impl<'a> Replay<'a> {
             }
         }
         at == given.times[original] && !is_reordered
+    }
+
+    /// Finds the events of this run that correspond to `event` of `given`: the one with the same rank among those with
+    /// its label, and the same among those with the first word of its label.
+    fn counterparts(&self, given: &Trace, event: EventId) -> [Option<EventId>; 2] {
+        let describe = |trace: &Trace, event: EventId, is_whole: bool| {
+            let ends = trace.message(event).map(|message| (trace.sender(message), trace.receiver(message)));
+            let word = || trace.label_word(event).split(' ').next().unwrap_or_default().to_owned();
+            (trace.node(event), trace.kind(event), ends, if is_whole { trace.label(event) } else { word() })
+        };
+        let own = self.engine.trace();
+        let is_added = |event| self.added.iter().any(|command| command.has_caused(own, event));
+        [true, false].map(|is_whole| {
+            let wanted = describe(given, event, is_whole);
+            let fits =
+                |trace: &Trace, it| trace.node(it) == wanted.0 && describe(trace, it, is_whole) == wanted;
+            let rank = given.events().take(event.index()).filter(|it| fits(given, *it)).count();
+            own.events().filter(|it| fits(own, *it) && !is_added(*it)).nth(rank)
+        })
     }
 }
 
@@ -98,20 +126,4 @@ const fn is_of_action(kind: EventKind) -> bool {
 
 fn sending(trace: &Trace, name: MessageRef) -> Option<EventId> {
     trace.sent(trace.message_ids().find(|it| trace.message_ref(*it, name.copy) == name)?)
-}
-
-/// Finds the events of `other` that correspond to `event` of `trace`: the one with the same rank among those with its
-/// label, and the same among those with the first word of its label.
-fn counterparts(trace: &Trace, event: EventId, other: &Trace) -> [Option<EventId>; 2] {
-    let describe = |trace: &Trace, event: EventId, is_whole: bool| {
-        let ends = trace.message(event).map(|message| (trace.sender(message), trace.receiver(message)));
-        let word = || trace.label_word(event).split(' ').next().unwrap_or_default().to_owned();
-        (trace.node(event), trace.kind(event), ends, if is_whole { trace.label(event) } else { word() })
-    };
-    [true, false].map(|is_whole| {
-        let wanted = describe(trace, event, is_whole);
-        let fits = |trace: &Trace, it| trace.node(it) == wanted.0 && describe(trace, it, is_whole) == wanted;
-        let rank = trace.events().take(event.index()).filter(|it| fits(trace, *it)).count();
-        other.events().filter(|it| fits(other, *it)).nth(rank)
-    })
 }

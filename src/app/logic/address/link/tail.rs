@@ -1,11 +1,11 @@
 //! Optional view settings that extend the first version of the link format.
 //!
-//! Up to three sections follow the version 1 fields: the layout and cut, the overlays, and the comparison
-//! runs. Trailing sections with default values are omitted, so links that do not need them are unchanged.
+//! Up to four sections follow the version 1 fields: the layout and cut, the overlays, the comparison runs, and the run's
+//! notes. Trailing sections with default values are omitted, so links that do not need them are unchanged.
 //! Must not depend on the preceding fields.
 
 use lightcone_analysis::Frontier;
-use lightcone_course::scenes::RunSpec;
+use lightcone_course::scenes::{Notes, RunSpec};
 use lightcone_diagram::Look;
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::say;
@@ -28,7 +28,9 @@ const COLLAPSES: u8 = 4;
 #[expect(private_bounds, reason = "the versions are known to links alone")]
 pub(crate) fn pack_with_view<T: Serialize, D: DialValue>(value: &T, view: &View, spec: &RunSpec) -> Vec<u8> {
     let (tail, marks) = (Tail::of(view), Marks::of(view));
-    if !view.beside.rivals.is_empty() {
+    if let Some(notes) = spec.notes() {
+        pack(&(value, tail, marks, Runs::<D>::of(&view.beside, spec), notes))
+    } else if !view.beside.rivals.is_empty() {
         pack(&(value, tail, marks, Runs::<D>::of(&view.beside, spec)))
     } else if marks != Marks::default() {
         pack(&(value, tail, marks))
@@ -50,23 +52,28 @@ pub(crate) fn unpack_with_view<T: DeserializeOwned, D: DialValue>(
         Err(why) => why,
     };
     if let Ok((value, tail)) = unpack::<(T, Tail)>(packed) {
-        return Ok((value, ViewSections(tail, Marks::default(), Runs::default())));
+        return Ok((value, ViewSections(tail, Marks::default(), Runs::default(), Notes::default())));
     }
     if let Ok((value, tail, marks)) = unpack::<(T, Tail, Marks)>(packed) {
-        return Ok((value, ViewSections(tail, marks, Runs::default())));
+        return Ok((value, ViewSections(tail, marks, Runs::default(), Notes::default())));
     }
-    let (value, tail, marks, runs) = unpack::<(T, Tail, Marks, Runs<D>)>(packed).map_err(|_| why)?;
-    Ok((value, ViewSections(tail, marks, runs)))
+    if let Ok((value, tail, marks, runs)) = unpack::<(T, Tail, Marks, Runs<D>)>(packed) {
+        return Ok((value, ViewSections(tail, marks, runs, Notes::default())));
+    }
+    let (value, tail, marks, runs, notes) =
+        unpack::<(T, Tail, Marks, Runs<D>, Notes)>(packed).map_err(|_| why)?;
+    Ok((value, ViewSections(tail, marks, runs, notes)))
 }
 
 /// The optional view sections that follow the version 1 fields of a link or saved session.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ViewSections<D>(Tail, Marks, Runs<D>);
+pub(crate) struct ViewSections<D>(Tail, Marks, Runs<D>, Notes);
 
 #[expect(private_bounds, reason = "the versions are known to links alone")]
 impl<D: DialValue> ViewSections<D> {
-    /// Validates the optional view sections and applies them to `view`.
-    pub(crate) fn check(self, view: &mut View, spec: &RunSpec) -> Result<(), BadLink> {
+    /// Validates the optional view sections and applies them to `view` and `spec`.
+    pub(crate) fn check(self, view: &mut View, spec: &mut RunSpec) -> Result<(), BadLink> {
+        spec.set_notes(self.3);
         self.0.check(view, spec.setup().nodes_most())?;
         self.1.check(view)?;
         self.2.check(view, spec)

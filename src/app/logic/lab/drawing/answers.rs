@@ -89,7 +89,8 @@ pub fn set(model: &mut Model, remove: &[Answer], add: &[Answer]) {
         return model.notice(bad.0);
     }
     if is_same_run {
-        run.tape = earlier.tape;
+        run.tape = earlier.tape.clone();
+        run.set_notes(earlier.notes().cloned().unwrap_or_default());
     } else if has_same_processes {
         // Other waits renumber the turns.
         run.tape = model.schedule().record(&run).tape;

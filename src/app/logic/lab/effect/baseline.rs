@@ -15,7 +15,7 @@ use crate::state::page::Dials;
 const MAX_PINNED_FAULTS: usize = 2;
 
 /// Returns how `variant` of the run ends, or `None` unless a protocol is shown at its end. A pinned run with many
-/// faults has no variants.
+/// faults has no variants, and a variant that should keep the user's actions must suffer them all.
 pub(super) fn ending(model: &Model, variant: Variant) -> Option<Ending> {
     let open = model.protocol.as_ref().filter(|_| protocol::is_at_end(model))?;
     if open.is_pinned && added_faults(model).len() > MAX_PINNED_FAULTS {
@@ -60,7 +60,9 @@ fn simulate(model: &Model, variant: Variant) -> Option<Ending> {
         Variant::NoActions => return without_actions(model, run),
     };
     run.set(settings).ok()?;
-    fit::with_bench(model, fault, |bench| bench.run(&run, is_held, &Dials::new()))?.ending
+    fit::with_bench(model, fault, |bench| bench.run(&run, is_held, &Dials::new()))
+        .filter(|trial| trial.has_same_faults)?
+        .ending
 }
 
 fn without_actions(model: &Model, mut run: RunSpec) -> Option<Ending> {

@@ -20,8 +20,9 @@ const MAX_EVENTS: usize = 3_000;
 pub(crate) struct Bench<'a> {
     pub fault: &'a str,
     pub protocol: Option<&'a Protocol>,
-    /// Returns the user's actions as they fall in the given run. A tape counts turns, which a fault shifts.
-    pub tape_for: &'a dyn Fn(&RunSpec) -> Tape,
+    /// Returns the user's actions as they fall in the given run, and whether the same ones are active. A tape counts
+    /// turns, which a fault shifts.
+    pub tape_for: &'a dyn Fn(&RunSpec) -> (Tape, bool),
 }
 
 /// A finished trial run.
@@ -29,6 +30,8 @@ pub(crate) struct Trial {
     pub trace: Trace,
     /// How the run ended, or `None` if it is not a protocol's.
     pub ending: Option<Ending>,
+    /// Whether it suffers the same actions as the user's run.
+    pub has_same_faults: bool,
 }
 
 impl Bench<'_> {
@@ -40,16 +43,17 @@ impl Bench<'_> {
         settings.dials.extend(dials.clone());
         let mut run = run.clone();
         run.set(settings).ok()?;
-        run.tape = (self.tape_for)(&run);
+        let has_same_faults;
+        (run.tape, has_same_faults) = (self.tape_for)(&run);
         let Some(protocol) = self.protocol else {
             let mut engine = run.start();
             while engine.turns() < MAX_TURNS && engine.trace().len() < MAX_EVENTS && engine.step().is_ok() {}
-            return Some(Trial { trace: engine.trace().clone(), ending: None });
+            return Some(Trial { trace: engine.trace().clone(), ending: None, has_same_faults });
         };
         let end = protocol.end(&run);
         let recording = record_until(&run, end);
         let ending = Ending::of(protocol, &run, recording.engine(), end);
-        Some(Trial { trace: recording.into_trace(), ending: Some(ending) })
+        Some(Trial { trace: recording.into_trace(), ending: Some(ending), has_same_faults })
     }
 
     /// Returns where to aim the fault, or `None` if the run is not a protocol's or a drawing's.

@@ -1,6 +1,6 @@
 //! Adds actions to the open protocol's run or removes them, and shows the result.
 
-use lightcone_course::scenes::Verdict;
+use lightcone_course::scenes::{RunSpec, Verdict};
 use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::{Act, NodeStatus};
 use lightcone_words::say;
@@ -63,7 +63,7 @@ pub(crate) fn apply(model: &mut Model, acts: &[Act]) {
 }
 
 /// Records the run with `acts` added at the time `shown`.
-fn record_at(model: &Model, shown: TrueTime, acts: &[Act], is_by_hand: bool) -> Option<Recorded> {
+fn record_at(model: &Model, shown: TrueTime, acts: &[Act], is_by_hand: bool) -> Option<(RunSpec, Recorded)> {
     let (mut schedule, here) = (schedule(model)?, model.position());
     let done = schedule.interventions.partition_point(|it| it.index < Some(here.actions));
     for (index, act) in (done..).zip(acts) {
@@ -76,7 +76,7 @@ fn record_at(model: &Model, shown: TrueTime, acts: &[Act], is_by_hand: bool) -> 
             false => schedule.interventions.insert(index, source.at_time(act.clone(), here.turn, shown)),
         })?;
     }
-    Some(schedule.record(&model.spec()))
+    Some(schedule.record_edit(model.spec()))
 }
 
 /// Replaces the run's actions as one undo step, and plays on from the new action or from `removed_after`, the turn
@@ -92,7 +92,7 @@ pub(super) fn replace_actions(model: &mut Model, schedule: &Schedule, removed_af
         let new = schedule.interventions.remove(place);
         with_source(model, |source| schedule.insert_by_hand(source, place, (new.act, new.turn, new.at)));
     }
-    if !load(model, &schedule.record(&model.spec()), removed_after) {
+    if !load(model, &schedule.record_edit(model.spec()), removed_after) {
         return;
     }
     if was_held && command.is_none() {
@@ -104,25 +104,23 @@ pub(super) fn replace_actions(model: &mut Model, schedule: &Schedule, removed_af
     }
 }
 
-/// Loads the `recorded` run, moves to the change, and describes it. Returns `false`, and only says why, if the
+/// Loads the recorded `run`, moves to the change, and describes it. Returns `false`, and only says why, if the
 /// change was refused.
-fn load(model: &mut Model, recorded: &Recorded, removed_after: Option<u64>) -> bool {
+fn load(model: &mut Model, (run, recorded): &(RunSpec, Recorded), removed_after: Option<u64>) -> bool {
     let missing = recorded.missing.join(" ");
     if recorded.added.is_none() && removed_after.is_none() {
         model.status = if missing.is_empty() { say!("effect.none").to_owned() } else { missing };
         effect::record_status(model);
         return false;
     }
-    let mut run = model.spec();
-    run.tape = recorded.tape.clone();
-    if let Some(why) = protocol_task::refusal(model, &run) {
+    if let Some(why) = protocol_task::refusal(model, run) {
         model.status = why;
         effect::record_status(model);
         return false;
     }
     model.view.selection = Selection::Nothing;
     model.view.second = None;
-    model.change_run(ChangeKind::Edit, |model| model.load_run(&run));
+    model.change_run(ChangeKind::Edit, |model| model.load_run(run));
     update_ghost(model);
     protocol_task::judge(model);
     if let Some((position, act)) = &recorded.added {

@@ -1,5 +1,6 @@
 //! The changes that a dot or a message of a protocol's diagram offers.
 
+use lightcone_course::protocols::CommandTurn;
 use lightcone_diagram::defended;
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, TrueTime, WallReading};
 use lightcone_engine::sim::{Act, EventKind, MessageRef, MessageState, Trace};
@@ -238,7 +239,12 @@ pub fn apply(model: &mut Model, edit: &Edit) {
         Edit::Restore(name) => {
             removed_at = remove(&mut schedule, |it| is_on_message(&it.act, *name));
         }
-        Edit::Remove(index) => removed_at = remove(&mut schedule, |it| it.index == Some(*index)),
+        Edit::Remove(index) => {
+            removed_at = remove(&mut schedule, |it| it.index == Some(*index));
+            if let Some(command) = CommandTurn::of(model.engine().tape().actions(), *index) {
+                with_source(model, |source| schedule.detach_from(source.trace, command));
+            }
+        }
         Edit::Act(..) | Edit::SetClock(..) | Edit::DeliverFirst(_) => {
             let Some(new) = with_source(model, |source| intervention(model, source, edit)).flatten() else {
                 return;

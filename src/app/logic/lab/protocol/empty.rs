@@ -1,11 +1,13 @@
 //! The empty run, in which the nodes are idle until the user gives them commands.
 
 use lightcone_course::scenes::RunSpec;
+use lightcone_engine::sim::Tape;
 use lightcone_words::say;
 
-use super::{current, hold, restart_with, timeline};
+use super::{current, hold, replace, timeline};
 use crate::Model;
 use crate::logic::lab::{effect, loaded, scenario};
+use crate::state::session::schedule::Schedule;
 use crate::state::session::schedule::by_hand::{has_own_turn, is_marked};
 
 /// Returns whether the open protocol can start empty. A stored run that stays on the interpreter cannot.
@@ -62,7 +64,9 @@ pub fn set(model: &mut Model, is_empty: bool) {
         }
     }
     if run.set(settings).is_ok() {
-        restart_with(model, run, String::new());
+        run.tape = Tape::default();
+        run.set_notes(Schedule::notes_without_inactive(&model.spec()));
+        replace(model, &run, String::new(), false);
         model.status = if is_empty { say!("empty.started") } else { say!("empty.left") }.to_owned();
         effect::record_status(model);
         model.sync_compared_runs();

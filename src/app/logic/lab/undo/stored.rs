@@ -2,6 +2,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
+use lightcone_course::scenes::Notes;
 use lightcone_engine::base::TrueTime;
 use serde::{Deserialize, Serialize};
 
@@ -45,18 +46,23 @@ pub(crate) fn write(model: &Model) -> Option<String> {
         }
     };
     let latest = model.undo.entries.iter().rev().take(MAX_STORED).take_while(has_same_source);
-    let stored = Vec::from_iter(latest.map(store));
-    (!stored.is_empty()).then(|| STANDARD_NO_PAD.encode(pack(&stored)))
+    let (stored, notes): (Vec<_>, Vec<Notes>) =
+        latest.map(|entry| (store(entry), entry.run.notes().cloned().unwrap_or_default())).unzip();
+    (!stored.is_empty()).then(|| STANDARD_NO_PAD.encode(pack(&(stored, notes))))
 }
 
 /// Reads the output of [`write()`]. `scene` is the field of that name in the session's own run. Returns `None` if the
 /// text is damaged.
 pub(crate) fn read(text: &str, scene: &str) -> Option<UndoStack> {
-    let stored: Vec<StoredEntry> = unpack(&STANDARD_NO_PAD.decode(text).ok()?).ok()?;
+    let packed = STANDARD_NO_PAD.decode(text).ok()?;
+    // Earlier releases stored no notes.
+    let (stored, mut notes): (Vec<StoredEntry>, Vec<Notes>) =
+        unpack(&packed).or_else(|_| unpack(&packed).map(|stored| (stored, Vec::new()))).ok()?;
     let mut entries = Vec::new();
     for StoredEntry { lesson, mut run, instant, is_restart, title } in stored.into_iter().rev() {
         scene.clone_into(&mut run.scene);
-        let Link { spec, position, .. } = run.check().ok()?;
+        let Link { mut spec, position, .. } = run.check().ok()?;
+        spec.set_notes(notes.pop().unwrap_or_default());
         let kind = if is_restart { ChangeKind::Restart } else { ChangeKind::Edit };
         entries.push(UndoEntry { lesson, run: spec, position, instant, kind, title });
     }

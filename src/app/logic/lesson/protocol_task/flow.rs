@@ -63,6 +63,7 @@ pub fn resume_view(model: &mut Model, saved: &str) {
     {
         return;
     }
+    model.session.set_notes(link.spec.notes().cloned().unwrap_or_default());
     model.view = link.view;
     model.seek(link.position);
     address::show_time(model, route.time);

@@ -90,8 +90,8 @@ impl Schedule {
             }
             _ if follows_timed_action || at > trace.turn_at(last) + STEP => timed,
             _ => {
-                let Intervention { anchor, notice, at, .. } = source.after_turn(timed.act.clone(), last);
-                Intervention { anchor, notice, chain_start: Some(at), ..timed }
+                let Intervention { anchor, at, .. } = source.after_turn(timed.act.clone(), last);
+                Intervention { anchor, chain_start: Some(at), ..timed }
             }
         };
         self.interventions.insert(place, new);

@@ -8,16 +8,19 @@ mod chain;
 
 use std::ops::ControlFlow;
 
+use lightcone_course::protocols::CommandTurn;
 use lightcone_course::scenes::RunSpec;
-use lightcone_diagram::words::carried;
 use lightcone_engine::base::{Duration, MessageId, TrueTime, WallReading};
 use lightcone_engine::sim::{Act, Engine, MessageState, Position, Recording, Tape, Trace};
 use lightcone_words::say;
 
+use super::inactive::InactiveAction;
+use super::nodes::names_absent_node;
+use super::notice::{Obstacle, abridge};
 use super::tracked::TrackedEvent;
 use super::{
-    Anchor, Intervention, Schedule, just_before, latest_of, repairs, simultaneous, target_of, time_before,
-    turns_at,
+    Anchor, Intervention, Schedule, changes_status, just_before, latest_of, repairs, simultaneous, target_of,
+    time_before, turns_at,
 };
 use crate::state::session::{self, after_turn, message_named};
 
@@ -30,8 +33,9 @@ pub(crate) struct Recorded {
     pub tape: Tape,
     /// The position after the last new action, with the action as it was applied. `None` if none was applied.
     pub added: Option<(Position, Act)>,
-    /// A sentence for each action that could not be applied.
+    /// The sentences about the actions that could not be applied, or that have lost their event.
     pub missing: Vec<String>,
+    pub(super) inactive: Vec<InactiveAction>,
 }
 
 /// Why a recording has to start again.
@@ -61,33 +65,71 @@ pub(crate) struct Recorder {
     /// The turn after which a further action already keeps its time.
     pinned_turn: u64,
     added: Option<(Position, Act)>,
+    /// The index of each intervention that was applied, and the length of the tape after it.
+    applied: Vec<(usize, usize)>,
+    /// The index of each intervention that could not be applied, and the reason.
+    unapplied: Vec<(usize, Obstacle)>,
+    /// The sentences for the caller of [`Self::finish`].
     missing: Vec<String>,
 }
 
 impl Schedule {
     /// Simulates `run` with these actions in place of its own. They must be tied [by event](Self::by_event).
     pub(crate) fn record(&self, run: &RunSpec) -> Recorded {
-        record(self.clone(), run)
+        self.record_all(run, &[], false)
     }
 
-    /// Returns a recorder at the start of `run`, which applies these actions in place of the run's own.
+    /// Like [`Self::record`], but does not mention the actions that are `known` to be inactive. A crash, pause or repair
+    /// that has become redundant is inactive if `keeps_redundant` is set, and is otherwise part of the user's edit.
+    pub(super) fn record_all(
+        &self,
+        run: &RunSpec,
+        known: &[InactiveAction],
+        keeps_redundant: bool,
+    ) -> Recorded {
+        let mut start = run.clone();
+        start.tape = Tape::new(self.preamble.clone()).unwrap_or_default();
+        if self.interventions.is_empty() {
+            return Recorded { tape: start.tape, added: None, missing: Vec::new(), inactive: Vec::new() };
+        }
+        let (recorder, retimed) = record(self.interventions.clone(), &start);
+        let (mut missing, mut timed, mut inactive) = (Vec::new(), Vec::new(), Vec::new());
+        for (index, own) in self.interventions.iter().enumerate() {
+            let Some((_, obstacle)) = recorder.unapplied.iter().find(|it| it.0 == index) else {
+                timed.extend(retimed.contains(&index).then(|| own.explain_time()));
+                continue;
+            };
+            if !keeps_redundant && own.index.is_some() && changes_status(&own.act) {
+                continue;
+            }
+            if !known.iter().any(|it| it.is(own)) || own.is_new() {
+                missing.push(own.explain(obstacle));
+            }
+            if !own.is_new() {
+                let earlier = recorder.applied.iter().filter(|it| it.0 < index);
+                inactive.push(InactiveAction {
+                    intervention: own.clone(),
+                    follows: earlier.map(|it| it.1).max().unwrap_or(0),
+                    is_suffered: matches!((&own.act, obstacle), (Act::Drop(_), Obstacle::Lost)),
+                });
+            }
+        }
+        abridge(&mut missing);
+        missing.append(&mut timed);
+        Recorded { tape: recorder.run.engine().tape().clone(), added: recorder.added, missing, inactive }
+    }
+
+    /// Returns a recorder at the start of `run`, which applies these actions in place of the run's own. They must be
+    /// tied [by time](Self::by_time).
     pub(in crate::state::session) fn start(&self, run: &RunSpec) -> Recorder {
         let mut start = run.clone();
-        if self.is_recorded_ahead() {
-            let Recorded { tape, missing, .. } = self.record(run);
-            start.tape = tape;
-            return Recorder { missing, ..Recorder::new(&start, &[]) };
-        }
         start.tape = Tape::new(self.preamble.clone()).unwrap_or_default();
-        Recorder::new(&start, &self.interventions)
+        Recorder::new(&start, self.interventions.iter().cloned().enumerate().collect())
     }
 
-    /// Returns the tape of `run` with these actions. Of those that are tied by time, it has only the ones that are
+    /// Returns the tape of `run` with these actions, which must be tied by time. It has only those that are
     /// due by `until` and within `max_turns` turns.
     pub(crate) fn tape_for(&self, run: &RunSpec, until: TrueTime, max_turns: u64) -> Tape {
-        if self.is_recorded_ahead() {
-            return self.record(run).tape;
-        }
         let mut recorder = self.start(run);
         while !recorder.pending.is_empty()
             && recorder.run.position().turn < max_turns
@@ -95,62 +137,53 @@ impl Schedule {
         {}
         recorder.run.engine().tape().clone()
     }
-
-    /// Returns whether the whole tape is found before the run is played.
-    fn is_recorded_ahead(&self) -> bool {
-        !self.interventions.iter().any(|it| matches!(it.anchor, Anchor::Near(_)))
-    }
 }
 
-fn record(mut schedule: Schedule, run: &RunSpec) -> Recorded {
-    let mut start = run.clone();
-    start.tape = Tape::new(schedule.preamble).unwrap_or_default();
-    let mut missing = Vec::new();
-    if schedule.interventions.is_empty() {
-        return Recorded { tape: start.tape, added: None, missing };
-    }
-    // Every retry loosens, removes or fixes the time of one intervention, so the loop ends.
+/// Applies `interventions` to `start`. Also returns the indices of those that keep their time for want of their event.
+fn record(interventions: Vec<Intervention>, start: &RunSpec) -> (Recorder, Vec<usize>) {
+    let mut pending = Vec::from_iter(interventions.into_iter().enumerate());
+    let absent = pending.extract_if(.., |(_, it)| names_absent_node(&it.act));
+    let mut unapplied = Vec::from_iter(absent.map(|(index, _)| (index, Obstacle::NoNode)));
+    let mut retimed = Vec::new();
+    // Every retry loosens, leaves out or fixes the time of one intervention, so the loop ends.
     loop {
-        let mut recorder = Recorder::new(&start, &schedule.interventions);
-        match recorder.apply_all() {
-            ControlFlow::Continue(()) => {
-                missing.extend(recorder.missing);
-                missing.dedup();
-                if schedule.interventions.iter().any(|it| it.chain_start.is_some()) {
-                    chain::abridge(&mut missing);
-                }
-                return Recorded {
-                    tape: recorder.run.engine().tape().clone(),
-                    added: recorder.added,
-                    missing,
-                };
-            }
-            ControlFlow::Break(Retry::Earlier(index, at, turns)) => {
-                let intervention = &mut schedule.interventions[index];
-                (intervention.at, intervention.anchor) = (at, Anchor::Time(turns));
-            }
-            ControlFlow::Break(Retry::NotFound(index)) => {
-                let intervention = &mut schedule.interventions[index];
-                if intervention.loosen() {
-                    continue;
-                }
-                // An action by hand was not chosen at its event, which merely came last before it.
-                if intervention.chain_start.is_some() && matches!(intervention.anchor, Anchor::After(_)) {
-                    intervention.anchor = Anchor::Time(0);
-                } else {
-                    missing.push(schedule.interventions.remove(index).explain_absence());
-                }
+        let mut recorder = Recorder::new(start, pending.clone());
+        let ControlFlow::Break(retry) = recorder.apply_all() else {
+            recorder.unapplied.append(&mut unapplied);
+            return (recorder, retimed);
+        };
+        let (Retry::Earlier(index, ..) | Retry::NotFound(index)) = retry;
+        let place = pending.partition_point(|it| it.0 < index);
+        let intervention = &mut pending[place].1;
+        if let Retry::Earlier(_, at, turns) = retry {
+            (intervention.at, intervention.anchor) = (at, Anchor::Time(turns));
+        } else if !intervention.loosen() {
+            let is_on_dot = matches!(intervention.anchor, Anchor::After(_) | Anchor::Before(_));
+            // An action by hand was not chosen at its event, which merely came last before it.
+            let is_by_hand = intervention.chain_start.is_some();
+            if is_on_dot && (is_by_hand || intervention.message.is_none()) {
+                intervention.anchor = Anchor::Time(0);
+                retimed.extend((!is_by_hand).then_some(index));
+            } else {
+                let is_overtaking = matches!(intervention.anchor, Anchor::Overtaking(_));
+                unapplied.push((index, if is_overtaking { Obstacle::NoRival } else { Obstacle::Unsent }));
+                pending.remove(place);
             }
         }
     }
 }
 
 impl Recorder {
-    fn new(start: &RunSpec, interventions: &[Intervention]) -> Self {
+    fn new(start: &RunSpec, pending: Vec<(usize, Intervention)>) -> Self {
         let mut run = session::record(start);
         while run.follow_tape().unwrap_or(false) {}
-        let pending = interventions.iter().cloned().enumerate().collect();
-        Self { run, pending, pinned_turn: 0, added: None, missing: Vec::new() }
+        let (applied, unapplied, missing) = (Vec::new(), Vec::new(), Vec::new());
+        Self { run, pending, pinned_turn: 0, added: None, applied, unapplied, missing }
+    }
+
+    /// Returns a recorder that only follows the tape of `run`, and reports the sentences `missing` at its end.
+    pub(in crate::state::session) fn replaying(run: &RunSpec, missing: Vec<String>) -> Self {
+        Self { missing, ..Self::new(run, Vec::new()) }
     }
 
     /// Applies the actions that are due, and takes one turn. Returns `false` instead if the run has reached `goal`.
@@ -200,9 +233,11 @@ impl Recorder {
     }
 
     fn apply_all(&mut self) -> ControlFlow<Retry> {
-        let limit = self.pending.iter().map(|(_, it)| it.at).max().unwrap_or(TrueTime::ZERO) + MAX_SHIFT;
+        let mut limit = TrueTime::ZERO;
         loop {
             self.apply_due();
+            // A repair may have been postponed.
+            limit = self.pending.iter().map(|(_, it)| it.at + MAX_SHIFT).fold(limit, TrueTime::max);
             let Some((first, _)) = self.pending.first() else { return ControlFlow::Continue(()) };
             let (first, before) = (*first, self.run.position());
             let has_stepped = self.run.step().is_ok();
@@ -225,18 +260,20 @@ impl Recorder {
         }
     }
 
-    /// Returns whether the pending intervention at `place` is a repair whose fault has not happened yet, or an action
-    /// by hand whose predecessor has not.
+    /// Returns whether the pending intervention at `place` must follow another pending one. Faults alternate with
+    /// their repairs, and actions by hand keep their order.
     fn is_waiting(&self, place: usize) -> bool {
         let own = &self.pending[place].1;
         self.pending[..place].iter().any(|(_, earlier)| {
-            repairs(&own.act, &earlier.act) || own.chain_start.is_some() && earlier.chain_start.is_some()
+            repairs(&own.act, &earlier.act)
+                || repairs(&earlier.act, &own.act)
+                || own.chain_start.is_some() && earlier.chain_start.is_some()
         })
     }
 
     fn is_due(&mut self, place: usize) -> bool {
         let (engine, intervention) = (self.run.engine(), &mut self.pending[place].1);
-        let (now, at) = (engine.now(), intervention.due_at());
+        let (now, at, is_inactive) = (engine.now(), intervention.due_at(), intervention.is_inactive);
         let has_come = match &mut intervention.anchor {
             &mut Anchor::Near(turns) => {
                 return intervention
@@ -246,6 +283,8 @@ impl Recorder {
             Anchor::Time(turns) => {
                 now > at || now == at && turns_at(engine.trace(), at, engine.turns()) >= *turns
             }
+            // A later action extends the search, but must not wake an inactive one.
+            Anchor::After(_) if is_inactive && now > at + MAX_SHIFT => false,
             Anchor::After(event) => event.find(engine.trace()).is_some(),
             Anchor::Before(_) | Anchor::Overtaking(_) | Anchor::Arrival => false,
         };
@@ -291,11 +330,12 @@ impl Recorder {
                 let turns = turns_at(trace, at, engine.turns().saturating_sub(1));
                 return ControlFlow::Break(Retry::Earlier(*index, at, turns));
             }
-            let has_arrived = sent.and_then(|sent| trace.first_arrival(trace.message(sent)?)).is_some();
-            let (_, intervention) = self.pending.remove(place);
-            if !has_arrived {
-                self.missing.push(intervention.explain_absence());
-            }
+            let obstacle = match sent.and_then(|sent| trace.message(sent)) {
+                Some(message) if trace.state(message) == MessageState::Lost => Obstacle::Lost,
+                Some(_) => Obstacle::NoRival,
+                None => Obstacle::Unsent,
+            };
+            self.unapplied.push((self.pending.remove(place).0, obstacle));
         }
         ControlFlow::Continue(())
     }
@@ -312,8 +352,7 @@ impl Recorder {
                 return ControlFlow::Break(Retry::Earlier(*index, just_before(trace.at(arrival)), 0));
             }
             if trace.state(message) == MessageState::Lost {
-                self.missing.push(explain_refusal(self.run.engine(), message));
-                self.pending.remove(place);
+                self.unapplied.push((self.pending.remove(place).0, Obstacle::Lost));
             }
         }
         ControlFlow::Continue(())
@@ -331,14 +370,14 @@ impl Recorder {
     fn apply(&mut self, place: usize) {
         let (index, mut intervention) = self.pending.remove(place);
         if intervention.chain_start.is_some() {
-            return self.apply_by_hand(intervention);
+            return self.apply_by_hand(index, intervention);
         }
         if matches!(intervention.anchor, Anchor::Time(_)) {
             self.pin(intervention.at);
         }
         let engine = self.run.engine();
         let Some(mut act) = intervention.retargeted(engine.trace()) else {
-            return self.missing.push(intervention.explain_absence());
+            return self.unapplied.push((index, Obstacle::Unsent));
         };
         if matches!(intervention.anchor, Anchor::Near(_)) {
             return self
@@ -352,21 +391,40 @@ impl Recorder {
         intervention.keep_clock_offset(&mut act, engine.now());
         let message = target_of(&mut act).and_then(|name| message_named(engine.trace(), *name));
         if let Some(message) = message.filter(|_| engine.check(&act).is_err()) {
-            return self.missing.push(explain_refusal(engine, message));
+            return self.unapplied.push((index, obstacle_to(engine, message)));
         }
-        self.record_act(&intervention, act);
+        self.record_act(index, &intervention, act);
     }
 
-    /// Applies `act` for `intervention`, or notes why that is impossible.
-    fn record_act(&mut self, intervention: &Intervention, act: Act) {
-        match self.run.act(&act) {
-            Ok(()) if intervention.index.is_none() => self.added = Some((self.run.position(), act)),
-            Ok(()) => {}
-            Err(_) if intervention.index.is_some() && changes_status(&act) => {}
-            Err(why) if intervention.index.is_none() => {
-                self.missing.push(say!("update.that-cannot-be-done", why));
+    /// Applies `act` for the `intervention` with this `index`, or notes why that is impossible.
+    fn record_act(&mut self, index: usize, intervention: &Intervention, act: Act) {
+        if let Err(why) = self.run.act(&act) {
+            return self.unapplied.push((index, Obstacle::Refused(why)));
+        }
+        let position = self.run.position();
+        self.applied.push((index, position.actions));
+        self.postpone_repair(intervention);
+        if intervention.is_new() {
+            self.added = Some((position, act));
+            if let Some(command) = CommandTurn::of(self.run.engine().tape().actions(), position.actions - 1) {
+                for (_, other) in &mut self.pending {
+                    other.tracked().for_each(|event| event.ignored = Some(command));
+                }
             }
-            Err(why) => self.missing.push(intervention.explain_failure(&why)),
+        }
+    }
+
+    /// Makes `fault` last as long as it did before, if it has moved past its repair and would otherwise end at once.
+    fn postpone_repair(&mut self, fault: &Intervention) {
+        let Some(place) = self.pending.iter().position(|(_, it)| repairs(&it.act, &fault.act)) else {
+            return;
+        };
+        let (at, is_by_hand) = (self.pending[place].1.at, self.pending[place].1.chain_start.is_some());
+        let now = self.run.engine().now();
+        let is_timed = matches!(self.pending[place].1.anchor, Anchor::Time(_));
+        if at > fault.at && !is_by_hand && (is_timed && at <= now || self.is_due(place)) {
+            let repair = &mut self.pending[place].1;
+            (repair.at, repair.anchor) = (now + at.since(fault.at), Anchor::Time(0));
         }
     }
 
@@ -408,26 +466,15 @@ fn is_near(engine: &Engine, mut act: Act, at: TrueTime, turns: usize) -> bool {
     engine.check(&act).is_ok() && (has_come || arrives_next())
 }
 
-/// Says why an action on `message` cannot be applied. The engine's own refusal uses internal names.
-fn explain_refusal(engine: &Engine, message: MessageId) -> String {
-    let label = carried(engine, message);
-    match engine.trace().state(message) {
-        _ if label.is_empty() => say!("edits.unlabelled-gone").to_owned(),
-        MessageState::Lost => say!("edits.already-lost", label),
-        MessageState::InFlight | MessageState::Arrived => say!("edits.not-in-flight", label),
-    }
+/// Returns why an action on `message` cannot be applied. The engine's own refusal uses internal names.
+fn obstacle_to(engine: &Engine, message: MessageId) -> Obstacle {
+    if engine.trace().state(message) == MessageState::Lost { Obstacle::Lost } else { Obstacle::Arrived }
 }
 
 /// Returns whether `act` would take its message out of a link's queue, and thus make it arrive earlier.
 fn skips_queue(engine: &Engine, act: &Act) -> bool {
     let (Act::Delay(name, _) | Act::Duplicate(name)) = act else { return false };
     engine.in_flight().iter().any(|flight| flight.name == *name && flight.held_by.is_some())
-}
-
-/// Returns whether `act` crashes, pauses or repairs. Such an action fails only if it has become redundant.
-const fn changes_status(act: &Act) -> bool {
-    use Act::{Crash, Heal, Join, Pause, Restart, Resume};
-    matches!(act, Crash(_) | Restart(_) | Pause(_) | Resume(_) | Join { .. } | Heal { .. })
 }
 
 impl Intervention {
@@ -439,20 +486,16 @@ impl Intervention {
     /// Adjusts `act` so that a clock that it sets at the time `now` gets the same offset from true time as before.
     const fn keep_clock_offset(&self, act: &mut Act, now: TrueTime) {
         if let Act::SetClock(_, reading) = act {
-            *reading = WallReading(reading.0 + now.0 as i64 - self.at.0 as i64);
+            *reading = WallReading(reading.0.saturating_add(now.0 as i64 - self.at.0 as i64));
         }
-    }
-
-    fn tracked(&mut self) -> impl Iterator<Item = &mut TrackedEvent> {
-        let anchor = match &mut self.anchor {
-            Anchor::After(event) | Anchor::Before(event) | Anchor::Overtaking(event) => Some(event),
-            Anchor::Near(_) | Anchor::Time(_) | Anchor::Arrival => None,
-        };
-        self.message.iter_mut().chain(anchor)
     }
 
     /// Describes the intervention's events more loosely. Returns `false` if that is not possible.
     fn loosen(&mut self) -> bool {
+        // The user chose the very message that is delivered by hand.
+        if self.chain_start.is_some() {
+            return self.anchor.event().is_some_and(TrackedEvent::loosen);
+        }
         self.tracked().map(TrackedEvent::loosen).filter(|is_looser| *is_looser).count() > 0
     }
 
@@ -470,10 +513,9 @@ impl Intervention {
     }
 
     fn explain_absence(self) -> String {
-        match (self.notice, self.message) {
-            (Some(notice), _) => notice,
-            (None, Some(sent)) if !sent.label.is_empty() => say!("network.move-undone", label = sent.label),
-            (None, _) => say!("edits.undone-at", at = self.at.since_epoch()),
+        match self.message {
+            Some(sent) if !sent.label.is_empty() => say!("network.move-undone", label = sent.label),
+            _ => say!("edits.undone-at", at = self.at.since_epoch()),
         }
     }
 }

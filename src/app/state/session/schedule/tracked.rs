@@ -1,10 +1,14 @@
 //! Recognises an event of one run in another run of the same simulation.
+//!
+//! Links store these types for an inactive action, and so depend on the order of their fields and variants.
 
+use lightcone_course::protocols::CommandTurn;
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, MessageRef, Trace};
+use serde::{Deserialize, Serialize};
 
 /// An event that is being searched for while a run is recorded.
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
 pub(super) struct TrackedEvent {
     /// The event's label, as the user knows it.
     pub label: String,
@@ -12,19 +16,24 @@ pub(super) struct TrackedEvent {
     descriptions: Vec<Description>,
     /// The number of descriptions that are in use. The others wait for [`Self::loosen`].
     in_use: usize,
+    #[serde(skip)]
     examined: usize,
+    /// A command that the earlier run lacked. The events that it causes are not the tracked one.
+    #[serde(skip)]
+    pub ignored: Option<CommandTurn>,
 }
 
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
 struct Description {
     pattern: Pattern,
     /// The number of earlier events that also fit the pattern.
     earlier: usize,
     /// The examined events that fit the pattern.
+    #[serde(skip)]
     matches: Vec<EventId>,
 }
 
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
 struct Pattern {
     node: NodeId,
     kind: EventKind,
@@ -37,7 +46,7 @@ struct Pattern {
     name: Option<MessageRef>,
 }
 
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
 enum Text {
     Label(String),
     /// The label without its numbers and values.
@@ -67,7 +76,13 @@ impl Pattern {
 
 impl TrackedEvent {
     fn undescribed(trace: &Trace, event: EventId) -> Self {
-        Self { label: trace.spoken_label(event), descriptions: Vec::new(), in_use: 1, examined: 0 }
+        Self {
+            label: trace.spoken_label(event),
+            descriptions: Vec::new(),
+            in_use: 1,
+            examined: 0,
+            ignored: None,
+        }
     }
 
     /// Tracks the sending of the message `name` in a run that is simulated only once, so that all descriptions are
@@ -121,11 +136,36 @@ impl TrackedEvent {
     /// earliest event.
     pub(super) fn find(&mut self, trace: &Trace) -> Option<EventId> {
         let first = std::mem::replace(&mut self.examined, trace.len());
+        let is_ignored = |event| self.ignored.is_some_and(|command| command.has_caused(trace, event));
         for Description { pattern, matches, .. } in self.descriptions.iter_mut().take(self.in_use) {
-            matches.extend(trace.events_from(first).filter(|event| pattern.fits(trace, *event)));
+            matches
+                .extend(trace.events_from(first).filter(|it| pattern.fits(trace, *it) && !is_ignored(*it)));
         }
         let mut found = self.descriptions.iter().map(|it| it.matches.get(it.earlier).copied());
         found.next()?.or_else(|| found.flatten().min())
+    }
+
+    /// Stops counting the events that `command` has caused in `trace`. Returns `false` if the tracked event is one.
+    pub(super) fn outlasts(&mut self, trace: &Trace, command: CommandTurn) -> bool {
+        let mut outlasts = true;
+        for Description { pattern, earlier, .. } in &mut self.descriptions {
+            let equal = trace.events().filter(|event| pattern.fits(trace, *event));
+            let mut are_caused = equal.map(|event| command.has_caused(trace, event));
+            *earlier = are_caused.by_ref().take(*earlier).filter(|is_caused| !is_caused).count();
+            outlasts &= are_caused.next() != Some(true);
+        }
+        outlasts
+    }
+
+    /// Calls `change` with each node that the descriptions name.
+    pub(super) fn change_nodes(&mut self, change: &mut dyn FnMut(&mut NodeId)) {
+        for Description { pattern, .. } in &mut self.descriptions {
+            change(&mut pattern.node);
+            if let Some((sender, receiver)) = &mut pattern.ends {
+                change(sender);
+                change(receiver);
+            }
+        }
     }
 
     /// Forgets all but the first `length` events, after the run was rewound.

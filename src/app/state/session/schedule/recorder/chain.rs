@@ -1,44 +1,30 @@
 //! Records the actions that the user has ordered by hand.
 
-use lightcone_diagram::words::{carried, without_margin};
 use lightcone_engine::sim::{Act, MessageState, NodeStatus};
-use lightcone_words::say;
 
 use super::super::by_hand::{MARK, can_arrive_next, has_own_turn, next_time};
+use super::super::notice::Obstacle;
 use super::super::{Anchor, Intervention};
-use super::{Recorder, explain_refusal};
+use super::{Recorder, obstacle_to};
 use crate::state::session::message_named;
-
-/// The number of removed actions that are named. One change can remove a whole chain.
-const MAX_NAMED: usize = 2;
-
-/// Replaces all but the first sentences about removed actions by their number.
-pub(super) fn abridge(missing: &mut Vec<String>) {
-    if missing.len() > MAX_NAMED + 1 {
-        let n = missing.drain(MAX_NAMED..).count();
-        missing.push(say!("receive.more-removed", n));
-    }
-}
 
 impl Recorder {
     /// Lets a moment pass, applies the action, and takes the turn in which its node handles it.
-    pub(super) fn apply_by_hand(&mut self, mut intervention: Intervention) {
+    pub(super) fn apply_by_hand(&mut self, index: usize, mut intervention: Intervention) {
         let Some(mut act) = intervention.retargeted(self.run.engine().trace()) else {
-            return self.missing.push(intervention.explain_absence());
+            return self.unapplied.push((index, Obstacle::Unsent));
         };
         if let Act::Deliver(name) = act
             && let engine = self.run.engine()
             && let Some(message) = message_named(engine.trace(), name)
             && !can_arrive_next(engine, name)
         {
-            let (label, at) = (carried(engine, message), without_margin(intervention.at));
-            return self.missing.push(match engine.trace().state(message) {
-                MessageState::InFlight => say!("receive.impossible", label, at),
-                MessageState::Lost | MessageState::Arrived => explain_refusal(engine, message),
-            });
+            let is_in_flight = engine.trace().state(message) == MessageState::InFlight;
+            let obstacle = if is_in_flight { Obstacle::Unreceivable } else { obstacle_to(engine, message) };
+            return self.unapplied.push((index, obstacle));
         }
         if self.run.engine().check(&act).is_err() {
-            return self.record_act(&intervention, act);
+            return self.record_act(index, &intervention, act);
         }
         let now = self.run.engine().now();
         let is_early = matches!(intervention.anchor, Anchor::Time(_)) && now < intervention.due_at();
@@ -49,7 +35,7 @@ impl Recorder {
         intervention.keep_clock_offset(&mut act, at);
 
         let before = self.run.position();
-        self.mark_and_handle(&intervention, &act);
+        self.mark_and_handle(index, &intervention, &act);
         // A change of the clock precedes the event that it is tied to.
         if self.preceding().is_some() {
             let mut due = Vec::new();
@@ -61,16 +47,16 @@ impl Recorder {
                 self.pending.insert(0, earlier);
                 self.apply(0);
             }
-            self.mark_and_handle(&intervention, &act);
+            self.mark_and_handle(index, &intervention, &act);
         }
     }
 
-    fn mark_and_handle(&mut self, intervention: &Intervention, act: &Act) {
+    fn mark_and_handle(&mut self, index: usize, intervention: &Intervention, act: &Act) {
         let engine = self.run.engine();
         // A paused node has no turn in which to handle its input.
         let is_paused = matches!(act, Act::Order { node, .. } | Act::Timeout(node) if engine.status(*node) != NodeStatus::Up);
         let is_marked = !is_paused && engine.check(act).is_ok() && self.run.act(&MARK).is_ok();
-        self.record_act(intervention, act.clone());
+        self.record_act(index, intervention, act.clone());
         if is_marked && has_own_turn(act) {
             let _ = self.run.step();
         }
