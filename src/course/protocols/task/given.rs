@@ -90,7 +90,7 @@ impl<'a> Replay<'a> {
                 break;
             }
             for own in self.counterparts(other, event).into_iter().flatten() {
-                if trace.turn_of(own) == turn {
+                if trace.turn_of(own) == turn || trace.at(own) == at && is_last_input(trace, own, turn) {
                     return true;
                 }
                 is_reordered |= trace.at(own) == at;
@@ -117,6 +117,13 @@ impl<'a> Replay<'a> {
             own.events().filter(|it| fits(own, *it) && !is_added(*it)).nth(rank)
         })
     }
+}
+
+/// Returns whether `event` has happened by `turn`, and only idle turns lie between them.
+fn is_last_input(trace: &Trace, event: EventId, turn: u64) -> bool {
+    let own = trace.turn_of(event);
+    let next = trace.events_from(event.index()).find(|it| trace.turn_of(*it) > own);
+    own <= turn && next.is_none_or(|next| trace.turn_of(next) > turn || is_of_action(trace.kind(next)))
 }
 
 const fn is_of_action(kind: EventKind) -> bool {
