@@ -1,6 +1,7 @@
 //! The Lab's headline and the text under it. Their height is fixed, so that the picture does not move when they
 //! change.
 
+use lightcone_app::lab::protocol::inactive;
 use lightcone_app::lab::{address, disks, drawing, effect};
 use lightcone_app::{Model, protocol_task, screen};
 use lightcone_course::scenes;
@@ -45,7 +46,28 @@ fn title(page: Page) -> El {
         heading,
         super::safeguards::notice(page),
         super::search::notice(page),
+        inactive_actions(page),
     ])
+}
+
+/// Builds the list of the actions that the run has no place for, and the button that removes them.
+fn inactive_actions(page: Page) -> El {
+    let revision = page.part(Model::revision);
+    let names = Memo::new(move || revision.with(|_| untrack(|| page.read(inactive::names).join(" · "))));
+    let remove = move || {
+        super::search::leave_focus();
+        page.change(inactive::remove);
+    };
+    let content = move || match names.get() {
+        actions if actions.is_empty() => Vec::new(),
+        actions => vec![
+            el("p").attr("tabindex", "0").text(&say!("lab.inactive", actions)),
+            button("to-why", remove)
+                .attr("title", say!("lab.remove-inactive-hint"))
+                .text(say!("lab.remove-inactive")),
+        ],
+    };
+    el("div").class("stage-inactive").shows(content)
 }
 
 /// Builds the text that describes the selected dots, or else the effect of the user's last change. If there is

@@ -20,7 +20,7 @@ pub(super) fn start(page: Page, property: Option<&'static str>) {
 }
 
 /// Moves the focus to *What if…*, because the properties and the search's own buttons are about to be replaced.
-fn leave_focus() {
+pub(super) fn leave_focus() {
     if let Some(opener) = dom::by_id(super::safeguards::BUTTON_ID) {
         dom::focus_in_place(&opener);
     }
