@@ -14,7 +14,7 @@ const RUNS: u64 = 1_000;
 fn random_run(protocol: &Protocol, seed: u64) -> (RunSpec, bool) {
     let (mut below, mut run) = (generator(seed), protocol.run.spec.clone());
     let replicas = [3, 5][below(2)];
-    let (reads, writes, writes_back) = (1 + below(replicas), 1 + below(replicas), below(2));
+    let (reads, writes, writes_back) = (1 + below(replicas), 1 + below(replicas), below(4));
     let mut settings = run.settings().overlaid(protocol.empty_settings().unwrap());
     let mut set = |name: &str, value: usize| settings.dials.insert(name.to_owned(), value as i64);
     set("two-questions.replicas", replicas / 5);

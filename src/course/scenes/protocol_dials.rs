@@ -19,7 +19,7 @@ pub const ALL: &[Dial] = &[
     FENCING,
     FIFO,
     RESEND,
-    WRITE_BACK,
+    ABD_RULES.dial,
     RETURN_DELAY,
     ROUTING.dial,
     STALE_EXPIRY,
@@ -59,11 +59,16 @@ const RESEND: Dial = Dial::choice(
     OFF_OR_ON,
     "off",
 );
-const WRITE_BACK: Dial = Dial::choice(
+const ABD_RULES: DialOf<(bool, bool)> = choices!(
     "write-back",
     say!("dial.protocol.write-back"),
     say!("dial.protocol.write-back.effect"),
-    OFF_OR_ON,
+    [
+        ("off", say!("dial.protocol.off"), (false, false)),
+        ("on", say!("dial.protocol.write-back.on"), (true, true)),
+        ("reads", say!("dial.protocol.write-back.reads"), (true, false)),
+        ("query", say!("dial.protocol.write-back.query"), (false, true)),
+    ],
     "on",
 );
 const STALE_EXPIRY: Dial = Dial::choice(
@@ -156,9 +161,9 @@ impl Dials<'_> {
         self.value(OWNER, &RESEND) != 0
     }
 
-    /// Returns whether the clients of the quorum store follow the ABD algorithm, in which a read writes back.
-    pub(super) fn has_write_back(self) -> bool {
-        self.value(OWNER, &WRITE_BACK) != 0
+    /// Returns whether the quorum store's reads write back, and whether its writes first query the versions.
+    pub(super) fn abd_rules(self) -> (bool, bool) {
+        (ABD_RULES.read)(self.value(OWNER, &ABD_RULES.dial))
     }
 
     /// Returns whether the lease protocol's lock ends a lease when an older lease's timer expires, as in stored runs.

@@ -3,8 +3,8 @@
 //! In the ABD algorithm, an operation queries a read quorum for the newest version. A write then stores a higher
 //! version at a write quorum, and a read writes back what it found unless a write quorum already has it.
 //!
-//! Without write-back, each operation takes one round, as in Cassandra without read repair. A write takes its
-//! version from the client's clock, and a read returns the newest value that it finds.
+//! Either rule can be left out. A write then takes its version from the client's clock, and a read returns the newest
+//! value that it finds. Without both, each operation takes one round, as in Cassandra without read repair.
 
 use std::collections::VecDeque;
 
@@ -86,9 +86,12 @@ pub struct QuorumClient {
     last_read: Option<u32>,
     /// The size of the quorum that completed the last operation.
     last_quorum: Option<usize>,
-    /// Whether the client follows the ABD algorithm. It never changes, so it is left out of the state's hash.
+    /// Whether a read writes back. Like the next field, it never changes, so it is left out of the state's hash.
     #[serde(skip)]
     writes_back: bool,
+    /// Whether a write queries a read quorum for its version.
+    #[serde(skip)]
+    queries_first: bool,
 }
 
 impl QuorumClient {
@@ -107,13 +110,14 @@ impl QuorumClient {
             last_read: None,
             last_quorum: None,
             writes_back: true,
+            queries_first: true,
         }
     }
 
-    /// Sets whether the client follows the ABD algorithm, which is the default, or takes one round per operation.
+    /// Sets which of the two rules of the ABD algorithm the client follows. By default, it follows both.
     #[must_use]
-    pub fn with_write_back(self, writes_back: bool) -> Self {
-        Self { writes_back, ..self }
+    pub fn with_rules(self, writes_back: bool, queries_first: bool) -> Self {
+        Self { writes_back, queries_first, ..self }
     }
 
     /// Returns the sizes of the read quorum and the write quorum.
@@ -135,7 +139,7 @@ impl QuorumClient {
         };
         self.record_request(op, false, cx);
         match op {
-            Op::Write(value) if !self.writes_back => {
+            Op::Write(value) if !self.queries_first => {
                 let millis = u32::try_from(cx.wall().0 / NANOS_PER_MILLI).unwrap_or(0);
                 rule!(cx, "write", clock = millis, lastVersion = self.version);
                 self.store(value, millis, call, cx);
@@ -155,7 +159,7 @@ impl QuorumClient {
             handler,
             x,
             busy,
-            writeBack = self.writes_back,
+            queryFirst = self.queries_first,
             R = self.read_quorum,
             W = self.write_quorum
         );

@@ -373,7 +373,7 @@ fn linter_gives_the_line_and_the_remedy() {
     let added = [
         "until: the end",
         "faults: none",
-        "set: Write back = On (ABD)",
+        "set: ABD rule = Both",
         "set: Read quorum R = 4",
         "set: at 1 s crash Replica 4",
         "controls: Read quorum",
@@ -402,7 +402,7 @@ fn linter_gives_the_line_and_the_remedy() {
         6: a task on a protocol has no key "protocl"; perhaps write protocol
         9: a task on a protocol has no key "until"; choose one of protocol, faults, recorded, shows, set, controls, hint, solved by
         9: a task has only one `faults:` line; remove this one
-        9: there is no setting "Write back"; perhaps write Write-back
+        9: there is no setting "ABD rule"; perhaps write ABD rules
         9: there is no choice "4"; choose one of 1, 2, 3
         9: there is no node "Replica 4" in this run; perhaps write Replica 1 or Replica 2 or Replica 3
         9: there is no setting "Read quorum"; perhaps write Read quorum R

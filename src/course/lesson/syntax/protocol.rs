@@ -19,6 +19,9 @@ use crate::scenes::{RunSpec, given_disks, sandbox};
 /// The keys, of which the first three may appear only once.
 const KEYS: [&str; 8] = ["protocol", "faults", "recorded", "shows", "set", "controls", "hint", "solved by"];
 
+/// The words that released lessons have for a setting and its choice, with their successors.
+const RENAMED: [(&str, &str); 2] = [("Write-back", "ABD rules"), ("On (ABD)", "Both")];
+
 const SHOWS_FORM: &str = "write a property and then `breaks`, `is blocked` or `holds`";
 const FAULTS_FORM: &str = "write `faults: at most 2 of lose, crash`, or `faults: none`";
 
@@ -91,6 +94,7 @@ fn misplaced_keys(lines: &[Line<'_>]) -> Vec<BlockError> {
 /// Returns the index of the candidate whose name or alias is `name`, in any case. `what` says what is looked for.
 fn find(what: &str, name: &str, known: &[Candidate]) -> Result<usize, String> {
     let name = name.trim().trim_matches(['"', '“', '”']);
+    let name = RENAMED.iter().find(|it| it.0.eq_ignore_ascii_case(name)).map_or(name, |it| it.1);
     let place =
         known.iter().position(|it| it.0.eq_ignore_ascii_case(name) || it.1.eq_ignore_ascii_case(name));
     place.ok_or_else(|| format!("there is no {what} {name:?}; {}", suggestions::advice(name, known)))

@@ -30,9 +30,10 @@ pub struct Safeguard {
 enum Setting {
     Dial {
         dial: &'static str,
-        /// The values that leave the rule out. Striking chooses the first.
+        /// The values that leave the rule out.
         struck: Vec<&'static str>,
-        restored: &'static str,
+        /// The values that keep the rule. Each differs only in this rule from the value at its index in `struck`.
+        restored: Vec<&'static str>,
     },
     /// The quorum store's R and W, which leave the rule out if their sum is at most N.
     QuorumSizes,
@@ -50,8 +51,11 @@ impl Safeguard {
             } else {
                 let (dial, values) = option.strip_prefix("by ")?.split_once(" = ")?;
                 let (struck, restored) = values.split_once(" instead of ")?;
-                safeguard.setting =
-                    Some(Setting::Dial { dial, struck: struck.split(" or ").collect(), restored });
+                let [struck, restored] = [struck, restored].map(|it| Vec::from_iter(it.split(" or ")));
+                if restored.len() > struck.len() {
+                    return None;
+                }
+                safeguard.setting = Some(Setting::Dial { dial, struck, restored });
             }
         }
         Some(safeguard)
@@ -86,7 +90,9 @@ impl Safeguard {
     pub(super) fn strikes(&self, run: &RunSpec) -> Vec<(String, &'static str)> {
         let mut all = Vec::from_iter(self.companions.iter().map(|it| (it.0.to_owned(), it.1)));
         match &self.setting {
-            Some(Setting::Dial { dial, struck, .. }) => all.push(((*dial).to_owned(), struck[0])),
+            Some(Setting::Dial { dial, struck, restored }) => {
+                all.push(((*dial).to_owned(), pair(run, dial, struck, restored).0));
+            }
             Some(Setting::QuorumSizes) => all.extend(quorum_sizes(run, false)),
             None => all.push((struck::dial_name(self.id), "on")),
         }
@@ -107,11 +113,20 @@ impl Safeguard {
     /// Fails like [`Self::strike`].
     pub fn restore(&self, run: &RunSpec) -> Result<RunSpec, String> {
         match &self.setting {
-            Some(Setting::Dial { dial, restored, .. }) => with_dials(run, &[((*dial).to_owned(), restored)]),
+            Some(Setting::Dial { dial, struck, restored }) => {
+                with_dials(run, &[((*dial).to_owned(), pair(run, dial, struck, restored).1)])
+            }
             Some(Setting::QuorumSizes) => with_dials(run, &quorum_sizes(run, true)),
             None => Ok(run.with_safeguard(self.id)),
         }
     }
+}
+
+/// Returns the values of `dial` without and with a rule: the pair that has the value in `run`, or else the first.
+fn pair<'v>(run: &RunSpec, dial: &str, struck: &[&'v str], restored: &[&'v str]) -> (&'v str, &'v str) {
+    let has = |value| is_set(run, dial, value) == Ok(true);
+    let index = (0..restored.len()).find(|it| has(struck[*it]) || has(restored[*it])).unwrap_or(0);
+    (struck[index], restored[index])
 }
 
 fn quorum_sizes(run: &RunSpec, overlap: bool) -> Vec<(String, &'static str)> {

@@ -145,7 +145,7 @@ pub(super) fn outranked_write(run: &Evidence<'_>) -> Option<Values> {
 fn cause(run: &Evidence<'_>, all: &[Operation], high: &Operation, low: &Operation) -> Option<String> {
     let (trace, quorums) = (run.trace(), run.dials().quorums()?);
     let replicas = quorums.replicas;
-    if low.is_write && !quorums.writes_back {
+    if low.is_write && !quorums.queries_first {
         let write = all.iter().find(|it| it.is_write && it.copy == high.copy)?;
         return clock_cause(trace, write, low);
     }

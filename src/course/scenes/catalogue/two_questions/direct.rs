@@ -53,6 +53,7 @@ pub(crate) struct Quorums {
     pub(crate) reads: usize,
     pub(crate) writes: usize,
     pub(crate) writes_back: bool,
+    pub(crate) queries_first: bool,
 }
 
 impl Quorums {
@@ -88,7 +89,8 @@ impl Dials<'_> {
         let (Leads::Nobody, Reads::Newest { of: reads, .. }) = (rules.leads, rules.reads) else {
             return None;
         };
-        Some(Quorums { replicas, reads, writes: rules.holds, writes_back: self.has_write_back() })
+        let (writes_back, queries_first) = self.abd_rules();
+        Some(Quorums { replicas, reads, writes: rules.holds, writes_back, queries_first })
     }
 
     /// Lists the copies of x that the user has put on the replicas' disks. They count as Alice's writes.
@@ -133,7 +135,7 @@ fn given_write(copies: &[(NodeId, Held)], complete: Option<Held>, replica: NodeI
 
 /// Replaces the nodes and links of the lesson's `stage`. Alice comes first, then the replicas, and then Bob.
 pub(super) fn adapt(dials: Dials<'_>, quorums: Quorums, stage: &mut Stage) {
-    let Quorums { replicas: count, reads, writes, writes_back } = quorums;
+    let Quorums { replicas: count, reads, writes, writes_back, queries_first } = quorums;
     let replicas = Vec::from_iter(NodeId::first(count + 1).skip(1));
     let bob = NodeId(count as u16 + 1);
     stage.nodes.splice(1..4, REPLICA_IDS[..count].iter().map(|id| NodeSpec::new(*id, Role::Server)));
@@ -155,7 +157,7 @@ pub(super) fn adapt(dials: Dials<'_>, quorums: Quorums, stage: &mut Stage) {
             let member = Member::new(node, &replicas, rules, super::pace(node, is_short)).querying(queries);
             Box::new(member.with_given_write(given_write(&copies, complete, node)))
         } else {
-            Box::new(QuorumClient::new(replicas.clone(), reads, writes).with_write_back(writes_back))
+            Box::new(QuorumClient::new(replicas.clone(), reads, writes).with_rules(writes_back, queries_first))
         }
     });
 }
