@@ -77,6 +77,7 @@ pub(crate) fn with_options(
         }
     }
     given_disks::fill_promises(&mut settings);
+    spec.add_companions(&mut settings);
     spec.set(base.overlaid(&settings)).map_err(|bad| CliError::Refused(format!("--assume: {bad}")))?;
     spec.check_limits()
         .and_then(|()| spec.check_disks())

@@ -8,6 +8,7 @@ mod busy;
 mod by_hand;
 mod captions;
 mod carried;
+mod companions;
 pub(crate) mod compiled;
 mod controls;
 mod defences;

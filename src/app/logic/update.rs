@@ -324,6 +324,13 @@ impl Model {
         }
         let mut settings = self.session.wanted_settings().clone();
         settings.dials.insert(name.to_owned(), value);
+        let run = self.session.spec();
+        for (companion, wanted) in run.companions(name, value) {
+            // A companion that the user has changed wins.
+            if protocol::current(self).map_or(&run.anew(), |it| &it.run.spec).has_same_dial(run, companion) {
+                settings.dials.insert(companion.to_owned(), wanted);
+            }
+        }
         let says = format!("{}: {}.", titles::dial(&owner, dial), titles::dial_value(&owner, dial, value));
         let fault = lightcone_faults::find(&owner).map(|entry| entry.id);
         self.rerun(settings, Change { says, fault, dial: Some(name.to_owned()) });

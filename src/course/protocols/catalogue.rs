@@ -36,6 +36,12 @@ macro_rules! catalogue {
             (copy!(value("scene: ", read!($id, "protocol.txt"))), copy!(IDS.0.split_at(IDS.1).0))
         }),*];
 
+        /// For each of [`SAFEGUARD_IDS`], the lines of its rules that declare a safeguard with a companion setting.
+        pub const COMPANIONS: [&str; RULES.len()] = [$({
+            const LINES: &([u8; 1024], usize) = &companion_lines(read!($id, "rules.txt").as_bytes());
+            copy!(LINES.0.split_at(LINES.1).0)
+        }),*];
+
         /// The package's `words.txt`, followed by those of the protocols.
         pub const WORDS: &str =
             concat!(include_str!("../words.txt"), $($("\n", read!($id, stringify!($words), ".txt"),)?)*);
@@ -118,6 +124,23 @@ const fn safeguard_ids(file: &[u8]) -> ([u8; 512], usize) {
         at += 1;
     }
     (ids, length)
+}
+
+/// Returns the lines of a rules file that have a `with` field, and their total length.
+const fn companion_lines(file: &[u8]) -> ([u8; 1024], usize) {
+    let (mut lines, mut length, mut start, mut at, mut has_companion) = ([0; 1024], 0, 0, 0, false);
+    while at < file.len() {
+        has_companion |= file[at] == b'|' && is_at(file, at, b"| with ");
+        if file[at] == b'\n' {
+            while has_companion && start <= at {
+                lines[length] = file[start];
+                (length, start) = (length + 1, start + 1);
+            }
+            (start, has_companion) = (at + 1, false);
+        }
+        at += 1;
+    }
+    (lines, length)
 }
 
 const fn is_at(file: &[u8], at: usize, text: &[u8]) -> bool {

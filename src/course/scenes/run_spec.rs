@@ -200,7 +200,7 @@ impl RunSpec {
             return given_disks::find(self.scene.id, name);
         }
         if owner == struck::OWNER {
-            return Ok((owner, struck::FIND.get().map_err(|_| unknown())?(self.scene.id, id)?));
+            return Ok((owner, (struck::FIND.get().map_err(|_| unknown())?.dial)(self.scene.id, id)?));
         }
         if name == on_board::NAME {
             return Ok((owner, &on_board::DIAL));

@@ -3,21 +3,26 @@
 use std::sync::LazyLock;
 
 use lightcone_engine::late;
-use lightcone_engine::sim::{BadSetting, Dial};
+use lightcone_engine::sim::{BadSetting, Dial, Settings};
 use lightcone_words::say;
 
 use super::RunSpec;
 use super::protocol_dials::OFF_OR_ON;
-use crate::protocols::catalogue::SAFEGUARD_IDS;
+use crate::protocols::catalogue::{COMPANIONS, SAFEGUARD_IDS};
 
 /// The part of the dials' full names before the dot.
 pub const OWNER: &str = "without";
 
-type Find = fn(&str, &str) -> Result<&'static Dial, BadSetting>;
+#[derive(Clone, Copy)]
+pub(super) struct Finders {
+    /// Looks up a dial by the IDs of a scene and a safeguard.
+    pub dial: fn(&str, &str) -> Result<&'static Dial, BadSetting>,
+    companions: fn(&RunSpec, &str) -> Vec<(&'static str, i64)>,
+}
 
 late! {
-    /// Looks up a dial by the IDs of a scene and a safeguard. It loads with the protocols' scenes.
-    pub(super) const FIND: Late<Find> = find;
+    /// The look-ups, which load with the protocols' scenes.
+    pub(super) const FIND: Late<Finders> = Finders { dial: find, companions };
     pub fn provide;
 }
 
@@ -40,6 +45,18 @@ fn find(scene: &str, id: &str) -> Result<&'static Dial, BadSetting> {
         "" => say!("refused.no-safeguards", name),
         ids => say!("refused.no-safeguard", name, ids = ids.replace(' ', ", ")),
     }))
+}
+
+fn companions(run: &RunSpec, id: &str) -> Vec<(&'static str, i64)> {
+    let Some(index) = SAFEGUARD_IDS.iter().position(|it| it.0 == run.scene.id) else { return Vec::new() };
+    let start = ["safeguard ", id, ":"].concat();
+    let line = COMPANIONS[index].lines().find(|it| it.starts_with(&start)).unwrap_or_default();
+    let read = |field: &'static str| {
+        let (name, value) = field.strip_prefix("with ")?.split_once(" = ")?;
+        let (owner, dial) = run.find_dial(name).ok()?;
+        Some((name, dial.parse(owner, value).ok()?))
+    };
+    line.split(" | ").filter_map(read).collect()
 }
 
 /// Returns the full name of the dial that strikes out the safeguard `id`.
@@ -75,6 +92,31 @@ impl RunSpec {
         let dial = name.strip_prefix(self.scene.id)?.strip_prefix('.')?;
         let table = super::entry(self.scene.id)?.strikes?;
         (dial == table.dial.id).then(|| (table.read)(value))
+    }
+
+    /// Returns the dials and values that are set along with the dial `name`, if `value` makes it strike a safeguard.
+    pub fn companions(&self, name: &str, value: i64) -> Vec<(&'static str, i64)> {
+        match (safeguard_of(name), FIND.get()) {
+            (Some(id), Ok(find)) if value != 0 => (find.companions)(self, id),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Completes the settings that a user has `written` with the companions of their strikes, except those that they set.
+    /// A stored run already has the companions that it was made with, so it must not pass through here.
+    pub fn add_companions(&self, written: &mut Settings) {
+        for (name, value) in written.dials.clone() {
+            for (companion, value) in self.companions(&name, value) {
+                if !written.dials.contains_key(companion) {
+                    written.dials.insert(companion.to_owned(), value);
+                }
+            }
+        }
+    }
+
+    /// Returns whether the dial `name` has the same value in `other`.
+    pub fn has_same_dial(&self, other: &Self, name: &str) -> bool {
+        self.find_dial(name).is_ok_and(|(owner, it)| other.has_dial_at(name, self.settings().dial(owner, it)))
     }
 
     /// Returns this run with all its safeguards. The tape is unchanged, although its turns may now mean something else.

@@ -7,6 +7,7 @@ pub(crate) mod of_run;
 
 use lightcone_course::protocols::rules::{self, ReviewedRun, Safeguard};
 use lightcone_course::protocols::{Property, Protocol, Scenario};
+use lightcone_course::scenes::struck::dial_name;
 use lightcone_course::scenes::{RunSpec, Verdict};
 use lightcone_words::{say, translate};
 
@@ -63,8 +64,9 @@ pub fn notice(model: &Model) -> Notice {
         return Notice::default();
     };
     let (struck, mut companions) = (struck_in(open, run), Vec::new());
-    for (name, _) in struck.iter().flat_map(|it| &it.companions) {
-        if let Some(text) = settings::describe_change(model, name, &open.run.spec)
+    for (name, value) in struck.iter().flat_map(|it| run.companions(&dial_name(it.id), 1)) {
+        if run.settings().dials.get(name) == Some(&value)
+            && let Some(text) = settings::describe_change(model, name, &open.run.spec)
             && !companions.contains(&text)
         {
             companions.push(text);
@@ -86,7 +88,8 @@ pub fn set(model: &mut Model, safeguard: &Safeguard, is_struck: bool) {
     model.finish_rerun();
     model.undo.close_step();
     let run = model.spec();
-    let changed = if is_struck { safeguard.strike(&run) } else { safeguard.restore(&run) };
+    let start = protocol::current(model).map_or(&run, |open| &open.run.spec);
+    let changed = if is_struck { safeguard.strike_after(start, &run) } else { safeguard.restore(&run) };
     let Ok(changed) = changed else { return };
     let title = translate(safeguard.title);
     let says = if is_struck { say!("safeguard.struck", title) } else { say!("safeguard.restored", title) };

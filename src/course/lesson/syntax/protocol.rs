@@ -22,6 +22,7 @@ const KEYS: [&str; 8] = ["protocol", "faults", "recorded", "shows", "set", "cont
 /// The words that released lessons have for a setting and its choice, with their successors.
 const RENAMED: [(&str, &str); 2] = [("Write-back", "ABD rules"), ("On (ABD)", "Both")];
 
+const VERSION: &str = " version ";
 const SHOWS_FORM: &str = "write a property and then `breaks`, `is blocked` or `holds`";
 const FAULTS_FORM: &str = "write `faults: at most 2 of lose, crash`, or `faults: none`";
 
@@ -106,7 +107,7 @@ fn candidate(name: &str, alias: &str) -> Candidate {
 
 /// Parses `NAME` or `NAME version N`.
 fn protocol(text: &str) -> Result<Arc<Protocol>, String> {
-    let (name, version) = text.split_once(" version ").unwrap_or((text, "1"));
+    let (name, version) = text.split_once(VERSION).unwrap_or((text, "1"));
     let version = version.parse().map_err(|_| format!("{version:?} is not a version; write `version 1`"))?;
     let all = protocols::headings();
     let index = find("protocol", name, &Vec::from_iter(all.iter().map(|it| candidate(it.title, it.id))))?;
@@ -154,7 +155,9 @@ fn setting<'p>(protocol: &'p Protocol, name: &str) -> Result<&'p Setting, String
 fn run(protocol: &Protocol, lines: &[Line<'_>], keys: &[&str]) -> Result<RunSpec, BlockError> {
     let mut run = protocol.run.spec.clone();
     let mut actions: Vec<(usize, String)> = Vec::new();
-    let mut sets = Vec::new();
+    let (mut sets, mut written) = (Vec::new(), Settings::default());
+    // *Set as task* names the version, and writes the settings of the teacher's run exactly.
+    let is_stored = lines.iter().any(|line| line.1 == "protocol" && line.2.contains(VERSION));
     for &(place, _, value) in keys.iter().flat_map(|key| lines.iter().filter(move |line| line.1 == *key)) {
         for set in value.split(';').map(str::trim) {
             if let Some(send) = set.strip_prefix("lose ") {
@@ -163,7 +166,12 @@ fn run(protocol: &Protocol, lines: &[Line<'_>], keys: &[&str]) -> Result<RunSpec
                 let command = protocol.spell_command(&run.start(), set, actions.len() as u64);
                 actions.push((place, command.unwrap_or_else(|| set.to_owned())));
             } else {
-                apply_setting(protocol, set, &mut run).map_err(|why| (place, why))?;
+                let changed = read_setting(protocol, set, &mut run).map_err(|why| (place, why))?;
+                written = written.overlaid(&changed);
+                if !is_stored {
+                    run.add_companions(&mut written);
+                }
+                run.set(run.settings().overlaid(&written)).map_err(|bad| (place, bad.0))?;
                 sets.push((place, set));
             }
         }
@@ -200,8 +208,9 @@ fn recorded(text: &str) -> Option<Tape> {
     Tape::new(Codec::Compact.decode(&URL_SAFE_NO_PAD.decode(text).ok()?)?).ok()
 }
 
-/// Applies `NAME = VALUE`, which is one of the protocol's settings or anything that another step can `set`.
-fn apply_setting(protocol: &Protocol, text: &str, run: &mut RunSpec) -> Result<(), String> {
+/// Parses `NAME = VALUE`, which is one of the protocol's settings or anything that another step can `set`. A seed is
+/// applied to `run`.
+fn read_setting(protocol: &Protocol, text: &str, run: &mut RunSpec) -> Result<Settings, String> {
     let (name, value) = text.split_once('=').map_or((text, ""), |(name, value)| (name.trim(), value.trim()));
     let mut changed = Settings::default();
     match setting(protocol, name) {
@@ -221,12 +230,11 @@ fn apply_setting(protocol: &Protocol, text: &str, run: &mut RunSpec) -> Result<(
         _ => {
             let alone = settings::partial_run(run, &[(0, text)]).map_err(|(_, why)| why)?;
             changed.clone_from(alone.settings());
-            // Another line may give the promise that this one implies.
-            changed.dials.retain(|dial, _| dial == name || given_disks::node_of(dial).is_none());
+            changed.dials.retain(|dial, _| dial == name);
             if name == "seed" {
                 run.seed = alone.seed;
             }
         }
     }
-    run.set(run.settings().overlaid(&changed)).map_err(|bad| bad.0)
+    Ok(changed)
 }

@@ -106,6 +106,7 @@ pub(in crate::lesson) fn partial_run(own: &RunSpec, sets: &[(usize, &str)]) -> R
         }
     }
     let last = sets.last().map_or(0, |(place, _)| *place);
+    own.add_companions(&mut settings);
     let mut run = own.anew();
     run.seed = seed.unwrap_or(run.seed);
     given_disks::fill_promises(&mut settings);

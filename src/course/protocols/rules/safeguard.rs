@@ -104,7 +104,17 @@ impl Safeguard {
     /// # Errors
     /// Fails if the rules file names a setting or a value that `run` does not have.
     pub fn strike(&self, run: &RunSpec) -> Result<RunSpec, String> {
-        with_dials(run, &self.strikes(run))
+        self.strike_after(run, run)
+    }
+
+    /// Like [`Self::strike`], but keeps each companion that the user has changed since the run `start`.
+    ///
+    /// # Errors
+    /// Fails like [`Self::strike`].
+    pub fn strike_after(&self, start: &RunSpec, run: &RunSpec) -> Result<RunSpec, String> {
+        let mut dials = self.strikes(run);
+        dials.retain(|(name, _)| self.companions.iter().all(|it| it.0 != name) || start.has_same_dial(run, name));
+        with_dials(run, &dials)
     }
 
     /// Returns `run` with the rule in force. The companions and the tape are unchanged.
