@@ -6,7 +6,9 @@
   // Shown by the style after a while, for browsers in which this script does not run.
   document.getElementById("boot-late").remove();
 
-  if (!location.hash && document.querySelector("meta[name=lightcone-course]")) history.replaceState(null, "", "#course");
+  // A task's link that ends in its note was cut off, which the program reports.
+  const isBare = !location.hash && !/[?&]note-[^&]*$/.test(location.search);
+  if (isBare && document.querySelector("meta[name=lightcone-course]")) history.replaceState(null, "", "#course");
 
   // The front page is hidden until it is known to be what the program will show: see `opens_front` in `src/web/shell/next.rs`.
   const resumes = () => {

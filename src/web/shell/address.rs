@@ -4,6 +4,7 @@ use std::cell::RefCell;
 
 use lightcone_app::route::{LessonRoute, Route};
 use lightcone_app::storage_keys::BORROWED_SCENE;
+use lightcone_app::task_link::note;
 use lightcone_course::lesson::Task;
 
 use crate::kit::el::{El, el};
@@ -26,6 +27,20 @@ fn hash() -> String {
 pub(crate) fn take() -> String {
     SEEN.set(hash());
     fragment()
+}
+
+/// Replaces a task's link that was cut off in its note by one that was cut off in its ID, which the page reports.
+pub(crate) fn expose_cut_task_link() {
+    let query = window().location().search().unwrap_or_default();
+    // The page itself may remove a fragment, but then leaves a state in the history entry.
+    if let Some(rest) = note::before_last_note(&query)
+        && let Ok(history) = window().history()
+        && hash().is_empty()
+        && let Ok(state) = history.state()
+        && state.is_null()
+    {
+        let _ = history.replace_state_with_url(&state, "", Some(&(base() + rest + "#task")));
+    }
 }
 
 /// Returns the URL fragment that the page last read or wrote, even if the user has navigated since.

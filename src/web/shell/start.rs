@@ -28,6 +28,7 @@ pub(crate) struct Visit {
 impl Visit {
     /// Loads the language, resolves the URL, and assigns this tab its identity in storage.
     pub(crate) async fn begin() -> Self {
+        address::expose_cut_task_link();
         let untranslated = language::load().await;
         storage::resume();
         old_progress::convert();

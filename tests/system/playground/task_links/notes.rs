@@ -66,3 +66,16 @@ fn grader_counts_tasks_apart_from_lessons() {
     assert_eq!(course_name("Week", &["raft", ID, OTHER]), "“Week” (lessons: 1, Lab tasks: 2)");
     assert_eq!(course_name("", &[ID, OTHER]), "a course without a title (Lab tasks: 2)");
 }
+
+#[test]
+fn link_that_is_cut_off_in_its_note_is_recognised() {
+    for rest in ["", "?lang=de"] {
+        let link = note::link(rest, ID, "Why? 50% & more");
+        for end in rest.len() + 2..=link.find('#').unwrap() {
+            assert_eq!(note::before_last_note(&link[..end]), Some(rest), "{}", &link[..end]);
+        }
+    }
+    for whole in ["", "?", "?lang=de", "?notes=1", &format!("?lessons={ID}&note-f29z09=Why")] {
+        assert_eq!(note::before_last_note(whole), None, "{whole}");
+    }
+}

@@ -61,3 +61,10 @@ pub fn find(query: &str, list: Option<&List>, id: &str) -> Option<String> {
     note.extend(letters.next().map(|_| '…'));
     (!note.is_empty()).then_some(note)
 }
+
+/// Returns the rest of `query` if it ends in a task's note. Without a fragment, such a link has lost its task.
+pub fn before_last_note(query: &str) -> Option<&str> {
+    let (rest, last) = query.rsplit_once(['?', '&'])?;
+    let is_note = last.starts_with(PREFIX) || !last.is_empty() && PREFIX.starts_with(last);
+    (is_note && !query.contains("lessons=")).then_some(rest)
+}
