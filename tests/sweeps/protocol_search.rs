@@ -100,7 +100,10 @@ fn found_run_solves_a_task_with_its_number_of_faults() {
 #[test]
 fn failure_that_a_struck_rule_did_not_cause_is_not_blamed_on_it() {
     // A pause makes two holders with every rule, and the token's storage has no part in that.
-    let question = Question { budget: 600, ..ask("lease", "without.save-fence = on; ghost.remedy = none", "lease-one-holder") };
+    let question = Question {
+        budget: 600,
+        ..ask("lease", "without.save-fence = on; ghost.remedy = none", "lease-one-holder")
+    };
     let (failure, tried) = finish(&question);
     assert_eq!(failure.as_ref().map(|it| it.is_due_to_struck_rule), Some(false));
     let summary = search::summary(&question, failure.as_ref(), tried);

@@ -54,4 +54,5 @@ pub fn lessons() {
 pub fn extras() {
     lightcone_course::lesson::provide_protocol_tasks();
     lab::loaded::provide_tasks();
+    lesson::protocol_task::work::provide_goal();
 }

@@ -12,8 +12,8 @@ use super::Protocol;
 use crate::lesson::Names;
 use crate::scenes::RunSpec;
 
-/// The number of new values that a task accepts for a command. It leaves room for the gaps of removed commands.
-const MAX_NEW_VALUES: u64 = 50;
+/// The greatest new value. Programs truncate their arguments, so a much greater one could repeat another.
+const MAX_VALUE: u64 = u16::MAX as u64;
 
 /// A button at one moment of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,36 +82,41 @@ impl CommandSpec {
     }
 }
 
-/// Returns the argument for a new command `name`. It skips the values on edited disks, so that a read shows which write
-/// it has seen.
-pub(super) fn next_value(engine: &Engine, name: &str) -> u64 {
-    let (trace, mut value) = (engine.trace(), above_all_values(engine, name));
-    let at_start = || trace.events().take_while(|it| trace.at(*it).0 == 0);
-    while at_start()
-        .any(|it| trace.label_word(it) == KEEPS && trace.label_number(it).map(u64::from) == Some(value))
-    {
-        value += 1;
-    }
-    value
+/// Returns the test of whether a value is new for the command `name`, so that a read shows which write it has seen. It
+/// must differ from the values of the script, of edited disks and of the `other` actions.
+pub(super) fn is_new_value(engine: &Engine, name: &str, other: &[&Act]) -> impl Fn(&u64) -> bool + use<> {
+    let (trace, last) = (engine.trace(), last_scripted(engine, name));
+    let at_start = trace.events().take_while(|it| trace.turn_of(*it) == 0);
+    let on_disks =
+        at_start.filter(|it| trace.label_word(*it) == KEEPS).filter_map(|it| trace.label_number(it));
+    let mut taken = Vec::from_iter(on_disks.map(u64::from));
+    taken.extend(other.iter().filter_map(|it| number_of(it, name)));
+    move |value| last < *value && *value <= MAX_VALUE && !taken.contains(value)
 }
 
-/// Returns a number above every value written so far, and above every argument that the script or the user
-/// gives to the command `name`.
-fn above_all_values(engine: &Engine, name: &str) -> u64 {
+/// Returns the argument for a new command `name`. If possible, it is above every value so far.
+pub(super) fn next_value(engine: &Engine, name: &str) -> u64 {
     // Later commands count too, since a new one may be inserted before them.
-    let recorded = engine.tape().actions().iter().filter_map(|it| number_of(&it.act, name));
+    let other = recorded(engine);
     let written =
         engine.trace().notes().filter(|note| note.kind == NoteKind::Write).filter_map(|note| note.number);
-    recorded.chain(written.map(u64::from)).fold(last_scripted(engine, name), u64::max).saturating_add(1)
+    let highest = other.iter().filter_map(|it| number_of(it, name)).chain(written.map(u64::from)).max();
+    let mut values = (highest.unwrap_or(0)..=MAX_VALUE).skip(1).chain(1..=MAX_VALUE);
+    values.find(is_new_value(engine, name, &other)).unwrap_or(0)
 }
 
-/// Returns the amounts that no command of the script or the user has, with the round ones first.
-pub(super) fn unused_amounts(engine: &Engine) -> Vec<u64> {
+/// Returns all the actions on the engine's tape.
+pub(super) fn recorded(engine: &Engine) -> Vec<&Act> {
+    engine.tape().actions().iter().map(|it| &it.act).collect()
+}
+
+/// Returns the amounts that neither the script nor one of the `other` actions has, with the round ones first.
+pub(super) fn unused_amounts(engine: &Engine, other: &[&Act]) -> Vec<u64> {
     let mut amounts = vec![20, 10, 30, 15, 25, 5];
     amounts.extend((1..50).filter(|it| it % 5 != 0));
-    for action in engine.tape().actions() {
-        if let Act::Order { number, .. } = action.act {
-            amounts.retain(|it| *it != number);
+    for act in other {
+        if let Act::Order { number, .. } = act {
+            amounts.retain(|it| it != number);
         }
     }
     let amounts = RefCell::new(amounts);
@@ -157,15 +162,10 @@ impl Protocol {
         self.commands.iter().any(|spec| matches!(spec.kind, Kind::Order(..)))
     }
 
-    /// Returns whether one of the protocol's buttons can produce the command `act`. A button that takes a new value
-    /// each time cannot repeat that of the script, or of one of the `other` actions.
+    /// Returns whether one of the protocol's buttons can produce the command `act`. `other` are the run's other actions.
     pub(super) fn offers_command(&self, engine: &Engine, act: &Act, other: &[&Act]) -> bool {
         let Act::Order { node, what, number } = act else { return false };
-        let is_new = || {
-            let last = last_scripted(engine, what);
-            (last + 1..=last + MAX_NEW_VALUES).contains(number)
-                && other.iter().all(|it| number_of(it, what) != Some(*number))
-        };
+        let is_new = || is_new_value(engine, what, other)(number);
         self.commands.iter().any(|spec| match spec.kind {
             Kind::Order(own, fixed) if own == what => {
                 engine.trace().names().get(node.index()) == Some(&spec.node)
@@ -177,12 +177,27 @@ impl Protocol {
 
     /// Rewrites a button's English label at the end of a lesson's action, as in `at 1 s Bob reads`, in the syntax of
     /// a command. `earlier` is the number of commands before it. Returns `None` if `text` ends in no label.
-    pub(crate) fn spell_command(&self, engine: &Engine, text: &str, earlier: u64) -> Option<String> {
+    ///
+    /// A command that `is_given` keeps its value even if a disk has it, because students' solutions contain it.
+    pub(crate) fn spell_command(
+        &self,
+        engine: &Engine,
+        text: &str,
+        earlier: u64,
+        is_given: bool,
+    ) -> Option<String> {
         self.commands.iter().find_map(|spec| {
             let Kind::Order(what, number) = spec.kind else { return None };
             let (time, label) = text.split_at_checked(text.len().checked_sub(spec.label.len())?)?;
-            let number = number.unwrap_or_else(|| last_scripted(engine, what) + 1 + earlier);
-            label.eq_ignore_ascii_case(spec.label).then(|| format!("{time}{what} {number} at {}", spec.node))
+            if !label.eq_ignore_ascii_case(spec.label) {
+                return None;
+            }
+            let number = match number {
+                Some(fixed) => fixed,
+                None if is_given => last_scripted(engine, what) + 1 + earlier,
+                None => (1..=MAX_VALUE).filter(is_new_value(engine, what, &[])).nth(earlier as usize)?,
+            };
+            Some(format!("{time}{what} {number} at {}", spec.node))
         })
     }
 }

@@ -6,7 +6,7 @@ use lightcone_engine::sim::{Act, Engine, EventKind, Order, Settings, Trace};
 use lightcone_words::{fill, say, translate};
 
 use super::Protocol;
-use super::commands::{next_value, unused_amounts};
+use super::commands::{is_new_value, next_value, recorded, unused_amounts};
 use super::conditions::{self, Condition};
 use super::lanes::node_ids;
 use crate::lesson::{Reader, read_setting};
@@ -130,7 +130,7 @@ impl Protocol {
             let numbers = match command.argument {
                 Argument::Fixed(number) => vec![number],
                 Argument::Next => vec![next_value(engine, command.what)],
-                Argument::Amount => unused_amounts(engine),
+                Argument::Amount => unused_amounts(engine, &recorded(engine)),
             };
             let is_obeyed =
                 |&number: &u64| engine.would_obey(node, &Order { what: command.what.into(), number });
@@ -145,6 +145,19 @@ impl Protocol {
         }
         offers.retain(|offer| engine.check(&offer.act).is_ok());
         offers
+    }
+
+    /// Returns whether a node's menu can produce the command `act`. `other` are the run's other actions.
+    pub(super) fn menu_has_command(&self, engine: &Engine, act: &Act, other: &[&Act]) -> bool {
+        let Act::Order { node, what, number } = act else { return false };
+        let Some(id) = engine.trace().names().get(node.index()) else { return false };
+        let mut own =
+            self.composing.commands.iter().filter(|it| it.what == what && it.nodes.contains(&id.as_str()));
+        own.any(|command| match command.argument {
+            Argument::Fixed(fixed) => fixed == *number,
+            Argument::Next => is_new_value(engine, what, other)(number),
+            Argument::Amount => unused_amounts(engine, other).contains(number),
+        })
     }
 
     fn timer_offer(&self, node: &str, timer: &str) -> Option<&TimerOffer> {

@@ -1,6 +1,7 @@
 //! A task on a protocol: violate, block or restore one of its properties with a limited number of faults.
 //!
-//! The page and the grader both judge a run with [`ProtocolTask::faults`] and [`ProtocolTask::judge`].
+//! The page and the grader both judge a run with [`ProtocolTask::faults`] and [`ProtocolTask::judge`]. They then
+//! check why the run meets the goal, which takes changed runs, and is therefore part of the package `app`.
 
 mod faults;
 mod given;
@@ -34,6 +35,10 @@ pub struct ProtocolTask {
     pub target: usize,
     /// The full names of the protocol's settings that the learner may change.
     pub unlocked: Vec<&'static str>,
+    /// Whether the learner may use every command and timeout in the nodes' menus, besides the protocol's buttons.
+    pub has_menus: bool,
+    /// Whether a failure counts only if restoring the struck safeguards prevents it.
+    pub needs_strike: bool,
     /// The author's solution, if the lesson gives one.
     pub solution: Option<RunSpec>,
     /// The hints, as HTML, in the order in which they are revealed.
@@ -130,6 +135,10 @@ pub enum GoalState {
     CutShort,
     /// The property is restored, but another one now fails. This is its translated name.
     Harmed(&'static str),
+    /// The property fails, but it also does with the struck safeguards restored.
+    NotDueToStrike,
+    /// The learner's commands meet the goal, but the task asks for a fault or a setting.
+    DueToCommands,
 }
 
 impl ProtocolTask {
@@ -149,6 +158,8 @@ impl ProtocolTask {
             kinds: FaultKind::ALL.to_vec(),
             target: 0,
             unlocked: Vec::new(),
+            has_menus: false,
+            needs_strike: false,
             solution: None,
             hints: Vec::new(),
             count: faults::count,
@@ -216,7 +227,7 @@ impl ProtocolTask {
         GoalState::Met
     }
 
-    /// Returns whether `run` earns the task's point.
+    /// Returns whether `run` keeps to the task's rules and meets its goal, for whatever reason.
     pub fn is_solved_by(&self, run: &RunSpec) -> bool {
         self.allows(run) && self.goal(run) == GoalState::Met
     }

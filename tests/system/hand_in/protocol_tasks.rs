@@ -400,7 +400,7 @@ fn linter_gives_the_line_and_the_remedy() {
         6: the task has no `faults:` line; write `faults: at most 2 of lose, crash`, or `faults: none`
         8: a task on a protocol has no key "fault"; perhaps write faults
         6: a task on a protocol has no key "protocl"; perhaps write protocol
-        9: a task on a protocol has no key "until"; choose one of protocol, faults, recorded, shows, set, controls, hint, solved by
+        9: a task on a protocol has no key "until"; choose one of protocol, faults, recorded, shows, set, controls, commands, cause, hint, solved by
         9: a task has only one `faults:` line; remove this one
         9: there is no setting "ABD rule"; perhaps write ABD rules
         9: there is no choice "4"; choose one of 1, 2, 3

@@ -77,7 +77,8 @@ fn saved_task_keeps_its_settings() {
 fn command_line_sets_the_companion_unless_it_is_given() {
     let output = |more: &[&str]| {
         let (mut out, mut err) = (Vec::new(), Vec::new());
-        let arguments = [&["lightcone", "run", "raft-protocol", "--dial", "without.own-term=on"], more].concat();
+        let arguments =
+            [&["lightcone", "run", "raft-protocol", "--dial", "without.own-term=on"], more].concat();
         assert_eq!(lightcone_cli::answer(&[], arguments, &mut out, &mut err), 0);
         String::from_utf8(out).unwrap()
     };
@@ -97,7 +98,10 @@ fn each_rule_of_abd_prevents_only_its_own_failure() {
         };
         assert!(is_violated(&mut model), "{id}");
         safeguards::flip(&mut model, id);
-        assert_eq!((is_violated(&mut model), value(&model.spec(), "protocol.write-back")), (false, cure.into()));
+        assert_eq!(
+            (is_violated(&mut model), value(&model.spec(), "protocol.write-back")),
+            (false, cure.into())
+        );
         let only_other = model.spec().with_dials(&[("protocol.write-back", other)]).unwrap();
         let safeguard = rules::of("quorum-store").unwrap().safeguard(id).unwrap();
         let both = safeguard.restore(&only_other).unwrap();

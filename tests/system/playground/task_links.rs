@@ -8,6 +8,7 @@ mod opening;
 mod recorded;
 mod setting;
 mod struck;
+mod work;
 
 use lightcone_app::lab::actions;
 use lightcone_app::lab::protocol::edits::{self, Edit, When};

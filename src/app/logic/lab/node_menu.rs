@@ -86,6 +86,7 @@ pub fn is_offered(model: &Model) -> bool {
     const OF_NODES: [FaultKind; 4] =
         [FaultKind::Crash, FaultKind::Pause, FaultKind::Partition, FaultKind::Clock];
     OF_NODES.into_iter().any(|kind| protocol_task::allows_kind(model, kind))
+        || protocol_task::has_menus(model)
         || !actions::commands(model).is_empty()
 }
 
@@ -109,9 +110,10 @@ fn is_on_screen(model: &Model, when: When) -> bool {
 
 fn commands(model: &Model, node: NodeId, when: When) -> Vec<Entry> {
     let Some(open) = protocol::current(model) else { return Vec::new() };
+    let has_only_buttons = model.features().is_task && !protocol_task::has_menus(model);
     let offers = match when {
-        When::Now if model.features().is_task => return task_commands(model, node),
-        _ if model.features().is_task => Vec::new(),
+        When::Now if has_only_buttons => return task_commands(model, node),
+        _ if has_only_buttons => Vec::new(),
         When::Event(event) if !edits::is_down_after(model, event) => {
             open.offers(&moment::engine_after(model, event), node)
         }

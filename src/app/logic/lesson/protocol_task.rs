@@ -8,6 +8,7 @@ mod flow;
 mod guard;
 mod panel;
 mod reason;
+pub mod work;
 
 use std::sync::Arc;
 
@@ -108,6 +109,11 @@ pub fn allows(model: &Model, act: &Act) -> bool {
 /// Returns whether a menu may offer faults of this `kind`.
 pub fn allows_kind(model: &Model, kind: FaultKind) -> bool {
     current(model).is_none_or(|task| task.kinds.contains(&kind))
+}
+
+/// Returns whether the open task offers the commands and timeouts that the nodes' menus have in the Lab.
+pub(crate) fn has_menus(model: &Model) -> bool {
+    current(model).is_some_and(|task| task.has_menus)
 }
 
 /// Returns the sentence that says where to tap for the faults that the open task allows, or `None` without a task.

@@ -5,7 +5,8 @@
 
 use lightcone_course::explore::searcher;
 use lightcone_course::lesson::practice::Origin;
-use lightcone_course::lesson::{self, Lesson, Problem, ReadFigure, Report, ShownRun};
+use lightcone_course::lesson::{self, Lesson, Problem, ReadFigure, Report, ShownRun, Step};
+use lightcone_course::protocols::task::Objective;
 use lightcone_diagram::instruments;
 use lightcone_engine::base::Duration;
 use lightcone_engine::sim::Act;
@@ -13,8 +14,10 @@ use lightcone_formats::notation;
 
 use crate::logic::hand_in::format::problems::Learner;
 use crate::logic::hand_in::problems;
+use crate::logic::lab::safeguards::struck_in;
 use crate::logic::lesson::beats::BeatMsg;
 use crate::logic::lesson::file::{counterexample, trace_of};
+use crate::logic::lesson::protocol_task::work;
 use crate::logic::screens::practice::authored;
 use crate::presentation::picture::{PictureCache, aids, figure};
 use crate::{LessonMsg, Model, Msg, NetworkMsg};
@@ -42,6 +45,7 @@ pub fn lint_with(name: &str, text: &str, figures: ReadFigure<'_>) -> (Report, Op
         }
     }
     for step in &lesson.steps {
+        cause_problem(step).into_iter().for_each(|problem| report.add(problem));
         let Some(spec) = step.task.problem() else { continue };
         let line = |below| step.line_of(if below == 0 { "problem" } else { "figure" }) + below;
         if let Err((below, why)) = problems::pose(spec, ("", ""), Learner::default()) {
@@ -65,6 +69,29 @@ pub fn lint_with(name: &str, text: &str, figures: ReadFigure<'_>) -> (Report, Op
         lesson::lint_challenges(lesson, &|run| lightcone_course::challenge::submit(run, None), &mut report);
     }
     (report, lesson)
+}
+
+/// Checks that the struck rules of a task on a protocol cause the failure in its solution.
+fn cause_problem(step: &Step) -> Option<Problem> {
+    let task = step.task.protocol()?;
+    let has_strike =
+        task.objective != Objective::Restore && !struck_in(&task.protocol, &task.start).is_empty();
+    if task.needs_strike && !has_strike {
+        let why = "this needs a struck rule, and a property that breaks or is blocked; add them, or remove the line";
+        return Some(Problem::error(step.line_of("cause"), why.to_owned()));
+    }
+    let solution = task.solution.as_ref().filter(|it| has_strike && task.is_solved_by(it))?;
+    if work::is_due_to_strike(task, solution) {
+        return None;
+    }
+    let why = format!(
+        "{} fails even with nothing struck out; find a failure that the strike causes",
+        task.property_name()
+    );
+    Some(match task.needs_strike {
+        true => Problem::error(step.line_of("solved by"), why),
+        false => Problem::warning(step.line_of("solved by"), why + ", and require it with `cause: strike`"),
+    })
 }
 
 fn at_step(lesson: &Lesson, index: usize, shown: &ShownRun) -> Model {

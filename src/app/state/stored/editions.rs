@@ -145,6 +145,9 @@ fn set_up(step: &Step, goal: &ShownRun) -> String {
                 .then(|| crate::state::stored::evidence::of_tape(&goal.spec.tape)),
         );
         text.extend(task.kinds.iter().map(|kind| kind.id()).chain(task.unlocked.iter().copied()));
+        text.extend(
+            task.has_menus.then_some(" menus").into_iter().chain(task.needs_strike.then_some(" strike")),
+        );
         return format!("{text} {} {} {}", task.property, task.objective as u8, task.target);
     }
     text + &match &goal.until {

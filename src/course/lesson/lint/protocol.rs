@@ -15,7 +15,7 @@ impl Check<'_> {
             let why = "the goal is reached before the learner has done anything; change `shows` or `set`";
             self.error(self.source.line("shows"), why.to_owned());
         }
-        if task.target == 0 && task.unlocked.is_empty() && !task.protocol.has_commands() {
+        if task.target == 0 && task.unlocked.is_empty() && !task.has_menus && !task.protocol.has_commands() {
             let why = "the learner can change nothing; allow a fault, or name a setting in `controls`";
             self.error(self.source.line("faults"), why.to_owned());
         }
@@ -38,7 +38,8 @@ fn why_unsolved(task: &ProtocolTask, solution: &RunSpec, source: &StepSource) ->
     }
     let (state, outcome) = task.judge(solution);
     let why = match state {
-        GoalState::Met => return None,
+        // The package `app` checks why a solution meets the goal.
+        GoalState::Met | GoalState::NotDueToStrike | GoalState::DueToCommands => return None,
         GoalState::Missed => {
             let verdict = match outcome.properties.iter().find(|it| it.id == task.property) {
                 Some(own) if own.is_blocked => "is blocked",
@@ -70,8 +71,8 @@ fn describe(task: &ProtocolTask, breach: &Breach) -> String {
             None => format!("the learner cannot set {name}; move it to a `set:` line"),
         },
         Breach::Kind(kind) => format!("the task does not allow this fault; add `{}` to `faults:`", kind.id()),
-        Breach::Action => "the learner can only add faults, repair those, and press the protocol's buttons; \
-                           move the other actions to a `set:` line"
+        Breach::Action => "the learner can only add faults, repair those, and give the task's commands (see \
+                           `commands:`); move the other actions to a `set:` line"
             .to_owned(),
         Breach::StartingFault => {
             "this moves or removes an action of `set:`, which is locked; change the solution".to_owned()

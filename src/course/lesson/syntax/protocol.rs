@@ -17,7 +17,8 @@ use crate::protocols::{self, Protocol, Setting, record_until};
 use crate::scenes::{RunSpec, given_disks, sandbox};
 
 /// The keys, of which the first three may appear only once.
-const KEYS: [&str; 8] = ["protocol", "faults", "recorded", "shows", "set", "controls", "hint", "solved by"];
+const KEYS: [&str; 10] =
+    ["protocol", "faults", "recorded", "shows", "set", "controls", "commands", "cause", "hint", "solved by"];
 
 /// The words that released lessons have for a setting and its choice, with their successors.
 const RENAMED: [(&str, &str); 2] = [("Write-back", "ABD rules"), ("On (ABD)", "Both")];
@@ -68,6 +69,8 @@ pub(in crate::lesson) fn read(lines: &[Line<'_>]) -> Result<ProtocolTask, Vec<Bl
                 task.unlocked.push(setting(&protocol, name)?.name);
                 Ok(())
             }),
+            "commands" => sole_value(key, value, "all").map(|()| task.has_menus = true),
+            "cause" => sole_value(key, value, "strike").map(|()| task.needs_strike = true),
             "hint" => {
                 task.hints.push(inline(&marked(value)));
                 Ok(())
@@ -77,6 +80,13 @@ pub(in crate::lesson) fn read(lines: &[Line<'_>]) -> Result<ProtocolTask, Vec<Bl
         bad.extend(result.err().map(|why| (place, why)));
     }
     if bad.is_empty() { Ok(task) } else { Err(bad) }
+}
+
+fn sole_value(key: &str, value: &str, sole: &str) -> Result<(), String> {
+    if value.eq_ignore_ascii_case(sole) {
+        return Ok(());
+    }
+    Err(format!("{value:?} is not a value of `{key}:`; write `{key}: {sole}`, or remove the line"))
 }
 
 fn misplaced_keys(lines: &[Line<'_>]) -> Vec<BlockError> {
@@ -158,12 +168,12 @@ fn run(protocol: &Protocol, lines: &[Line<'_>], keys: &[&str]) -> Result<RunSpec
     let (mut sets, mut written) = (Vec::new(), Settings::default());
     // *Set as task* names the version, and writes the settings of the teacher's run exactly.
     let is_stored = lines.iter().any(|line| line.1 == "protocol" && line.2.contains(VERSION));
-    for &(place, _, value) in keys.iter().flat_map(|key| lines.iter().filter(move |line| line.1 == *key)) {
+    for &(place, key, value) in keys.iter().flat_map(|key| lines.iter().filter(move |line| line.1 == *key)) {
         for set in value.split(';').map(str::trim) {
             if let Some(send) = set.strip_prefix("lose ") {
                 actions.push((place, format!("drop {send}")));
             } else if acts::is_act(set) {
-                let command = protocol.spell_command(&run.start(), set, actions.len() as u64);
+                let command = protocol.spell_command(&run.start(), set, actions.len() as u64, key == "set");
                 actions.push((place, command.unwrap_or_else(|| set.to_owned())));
             } else {
                 let changed = read_setting(protocol, set, &mut run).map_err(|why| (place, why))?;

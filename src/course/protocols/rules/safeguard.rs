@@ -113,7 +113,9 @@ impl Safeguard {
     /// Fails like [`Self::strike`].
     pub fn strike_after(&self, start: &RunSpec, run: &RunSpec) -> Result<RunSpec, String> {
         let mut dials = self.strikes(run);
-        dials.retain(|(name, _)| self.companions.iter().all(|it| it.0 != name) || start.has_same_dial(run, name));
+        dials.retain(|(name, _)| {
+            self.companions.iter().all(|it| it.0 != name) || start.has_same_dial(run, name)
+        });
         with_dials(run, &dials)
     }
 

@@ -28,7 +28,7 @@ pub enum Role {
     Fault(FaultKind),
     /// Ends one of the learner's own faults.
     Repair,
-    /// Is one of the protocol's buttons.
+    /// Is a command or a timeout that the task offers.
     Command,
     /// Only fixes the time of the next action.
     Timing,
@@ -111,11 +111,28 @@ fn breach(
             _ => {}
         }
     }
-    if !is_applied {
+    if !is_applied || task.has_menus && fires_hidden_timer(task, run, roles) {
         return Some(Breach::Action);
     }
     let added = roles.iter().filter(|role| !matches!(role, Role::Given | Role::Timing)).count();
     (added > MAX_ACTIONS).then_some(Breach::TooLong)
+}
+
+/// Returns whether one of the learner's timeouts fires a timer that the node's menu does not offer at that moment.
+fn fires_hidden_timer(task: &ProtocolTask, run: &RunSpec, roles: &[Role]) -> bool {
+    let mut engine = run.start();
+    for (index, (action, role)) in run.tape.actions().iter().zip(roles).enumerate() {
+        while engine.turns() < action.after_turn && engine.step().is_ok() {}
+        if let (Act::Timeout(node), Role::Command) = (&action.act, role)
+            && task.protocol.offers(&engine, *node).iter().all(|offer| offer.act != action.act)
+        {
+            return true;
+        }
+        if engine.actions_done() <= index {
+            let _ = engine.follow_tape();
+        }
+    }
+    false
 }
 
 /// Returns the name of a switch or dial whose value in `run` the task does not allow.
@@ -177,7 +194,10 @@ impl<'a> Rules<'a> {
             self.own_repairs.remove(place);
             return Role::Repair;
         }
-        if self.task.protocol.offers_command(&self.first, act, &self.commands) {
+        let (protocol, other) = (&self.task.protocol, &self.commands);
+        let is_in_menu =
+            || matches!(act, Act::Timeout(_)) || protocol.menu_has_command(&self.first, act, other);
+        if protocol.offers_command(&self.first, act, other) || self.task.has_menus && is_in_menu() {
             self.commands.push(act);
             return Role::Command;
         }

@@ -1,5 +1,7 @@
 //! The *Set as task* dialog: a form that is filled in from the teacher's run, and gives the task's link or file.
 
+use std::time::Duration;
+
 use lightcone_app::lab::address as situation;
 use lightcone_app::route::{Route, TeachRoute};
 use lightcone_app::storage_keys::TASK_NOTE;
@@ -15,11 +17,14 @@ use crate::kit::el::{El, button, el};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::kit::{dom, storage};
+use crate::kit::{dom, storage, texts};
 use crate::session::lab::search::content::{Slices, action_list};
 use crate::session::page::Page;
 use crate::shell::library::made;
 use crate::shell::{address, share};
+
+/// The time that the browser gets to paint the form before the background checks begin.
+const AFTER_PAINT: Duration = Duration::from_millis(50);
 
 /// Builds the content of the dialog.
 pub(crate) fn sheet(page: Page) -> Vec<El> {
@@ -68,7 +73,7 @@ fn form(page: Page, drafts: Vec<Draft>) -> Vec<El> {
         el("p").text_by(move || chosen.with(Draft::summary)),
         kinds,
         labelled(say!("task-form.target"), target),
-        el("div").attr("aria-live", "polite").shows(move || vec![smaller_solution(chosen.get())]),
+        el("div").attr("aria-live", "polite").shows(move || vec![shortcuts(chosen.get())]),
         note_field,
         el("div").class("task-outcome").shows(move || match outcome() {
             Ok((id, note)) => untrack(|| ways_to_assign(page, chosen, id, note)),
@@ -77,11 +82,17 @@ fn form(page: Page, drafts: Vec<Draft>) -> Vec<El> {
     ]
 }
 
-/// Builds an element that stays empty unless a search in the background solves `draft` with fewer faults.
-fn smaller_solution(draft: Draft) -> El {
+/// Builds an element that stays empty unless a built-in run solves `draft`, or a search does so with fewer faults.
+fn shortcuts(draft: Draft) -> El {
     let (note, mut slices) = (el("div").class("task-smaller"), Slices::new());
     let own = note.clone();
     spawn_local(async move {
+        // Otherwise this would begin before the dialog is painted.
+        texts::sleep(AFTER_PAINT).await;
+        if !slices.pause().await {
+            return;
+        }
+        let own = own.maybe(draft.given_away().map(|sentence| el("p").text(&sentence)));
         let Some(mut search) = Smaller::of_draft(&draft) else { return };
         while search.advance() {
             if slices.is_due() && !slices.pause().await {

@@ -82,7 +82,7 @@ fn teachers_commands_are_given_and_locked_and_the_faults_are_the_solution() {
     assert!(has_read, "{}", teacher.status);
     let task = draft::of_run(&teacher).unwrap().remove(0).task;
     let id = task.id().expect("an ID");
-    assert!(id.starts_with("task-quorum-store-2") && task.target == 1, "{id}");
+    assert!(id.starts_with("task-quorum-store-3") && task.target == 1, "{id}");
     assert_eq!(task_link::text(&id), Ok(task.lesson_text("")));
 
     let mut student = opened_task(&id);

@@ -13,7 +13,8 @@
 //! | The rest | The given actions, if any. |
 //!
 //! Format 1 holds only the choices that the protocol lists, and is used whenever they suffice. Format 2 has no tags
-//! of that kind. Its last part holds a list of any [`settings`], and then the given actions.
+//! of that kind. Its last part holds a list of any [`settings`], and then the given actions. Format 3 is like
+//! format 2, but has [`NEEDS_STRIKE`] and [`HAS_MENUS`] in place of the number of settings.
 
 pub(super) mod settings;
 
@@ -29,8 +30,9 @@ use lightcone_words::say;
 
 use super::{PREFIX, TaskSpec};
 
-const LISTED_SETTINGS: char = '1';
+pub(super) const LISTED_SETTINGS: char = '1';
 const ANY_SETTINGS: char = '2';
+const WITH_OPTIONS: char = '3';
 /// Crockford's digits, which omit the letters that are easily misread.
 const DIGITS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 const BASE_32: Encoding = new_encoding! {
@@ -42,6 +44,8 @@ pub(super) const CHECKSUM_LENGTH: usize = 6;
 const MAX_LENGTH: usize = 200;
 const OBJECTIVES: [Objective; 3] = [Objective::Violate, Objective::Block, Objective::Restore];
 const UNLOCKED: u8 = 0b100;
+const NEEDS_STRIKE: u8 = 0b1000;
+const HAS_MENUS: u8 = 0b1_0000;
 
 fn crc(text: &str) -> u32 {
     Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC).checksum(text.as_bytes())
@@ -76,25 +80,34 @@ pub(super) fn choices(protocol: &Protocol) -> Vec<String> {
     all
 }
 
-/// Returns whether format 1 can hold the settings of `task`.
-pub(super) fn has_listed_settings(task: &TaskSpec) -> bool {
+/// Returns the digit of the first format that can hold `task`.
+pub(super) fn format(task: &TaskSpec) -> char {
     let choices = choices(&task.protocol);
-    task.settings.iter().all(|setting| choices.contains(setting))
+    if task.needs_strike || task.has_menus {
+        WITH_OPTIONS
+    } else if task.settings.iter().all(|setting| choices.contains(setting)) {
+        LISTED_SETTINGS
+    } else {
+        ANY_SETTINGS
+    }
 }
 
 /// Returns the ID of `task`, or `None` if it would be too long.
 pub(super) fn write(task: &TaskSpec) -> Option<String> {
-    let (format, listed, rest) = if has_listed_settings(task) {
-        (LISTED_SETTINGS, &task.settings[..], task.given_bytes())
+    let format = format(task);
+    let (listed, rest) = if format == LISTED_SETTINGS {
+        (&task.settings[..], task.given_bytes())
     } else {
         let packed = task.settings.iter().map(|setting| settings::pack(&task.protocol.run.spec, setting));
         let mut rest = Vec::new();
         Codec::Compact.encode(&(packed.collect::<Option<Vec<_>>>()?, task.given.actions()), &mut rest);
-        (ANY_SETTINGS, &[][..], rest)
+        (&[][..], rest)
     };
     let objective = OBJECTIVES.iter().position(|it| *it == task.objective)? as u8;
-    let unlocked = if task.is_unlocked { UNLOCKED } else { 0 };
-    let flags = objective | unlocked | ((listed.len() as u8) << 3);
+    let options =
+        [(task.is_unlocked, UNLOCKED), (task.needs_strike, NEEDS_STRIKE), (task.has_menus, HAS_MENUS)];
+    let flags = options.iter().filter(|it| it.0).fold(objective, |bits, it| bits | it.1)
+        | ((listed.len() as u8) << 3);
     let allowed = (0..).zip(FaultKind::ALL).filter(|(_, kind)| task.kinds.contains(kind));
     let kinds = allowed.fold(0, |bits, (place, _)| bits | (1 << place));
     let mut bytes = vec![u8::try_from(task.version).ok()?, flags, kinds, task.target];
@@ -120,15 +133,23 @@ pub(super) fn read(id: &str) -> Result<TaskSpec, String> {
     // The checksum is right, so whatever cannot be read was written by a later release.
     let newer = || say!("set-task.newer").to_owned();
     let name = protocol_of(id).ok_or_else(newer)?;
-    let bytes = code.strip_prefix([LISTED_SETTINGS, ANY_SETTINGS]).and_then(from_digits).ok_or_else(newer)?;
+    let bytes = code
+        .strip_prefix([LISTED_SETTINGS, ANY_SETTINGS, WITH_OPTIONS])
+        .and_then(from_digits)
+        .ok_or_else(newer)?;
     let version = bytes.first().map(|it| u32::from(*it)).filter(|it| *it <= protocols::current_start(name));
     let protocol = protocols::load_start(name, version.ok_or_else(newer)?)?;
-    decode(protocol, code.starts_with(ANY_SETTINGS), &bytes).ok_or_else(newer)
+    decode(protocol, code, &bytes).ok_or_else(newer)
 }
 
-fn decode(protocol: Arc<Protocol>, has_any_settings: bool, bytes: &[u8]) -> Option<TaskSpec> {
+fn decode(protocol: Arc<Protocol>, code: &str, bytes: &[u8]) -> Option<TaskSpec> {
     let (&[version, flags, kinds, target, first, second], rest) = bytes.split_first_chunk()?;
-    let (tags, rest) = rest.split_at_checked(2 * usize::from(flags >> 3))?;
+    let options = if code.starts_with(WITH_OPTIONS) { flags & (NEEDS_STRIKE | HAS_MENUS) } else { 0 };
+    let (has_any_settings, listed) = (!code.starts_with(LISTED_SETTINGS), (flags ^ options) >> 3);
+    if has_any_settings && listed > 0 {
+        return None;
+    }
+    let (tags, rest) = rest.split_at_checked(2 * usize::from(listed))?;
     let (start, choices) = (&protocol.run.spec, choices(&protocol));
     let properties = protocol.properties(start, &start.start(), false);
     let setting = |wanted: &[u8]| choices.iter().find(|it| tag(it) == wanted).cloned();
@@ -145,6 +166,8 @@ fn decode(protocol: Arc<Protocol>, has_any_settings: bool, bytes: &[u8]) -> Opti
         objective: *OBJECTIVES.get(usize::from(flags & 0b11))?,
         settings: tags.chunks(2).map(setting).chain(unpacked).collect::<Option<_>>()?,
         is_unlocked: flags & UNLOCKED != 0,
+        has_menus: options & HAS_MENUS != 0,
+        needs_strike: options & NEEDS_STRIKE != 0,
         given: Tape::new(given).ok()?,
         kinds: allowed.map(|(_, kind)| kind).collect(),
         target,

@@ -4,17 +4,18 @@ mod starts;
 
 use std::sync::Arc;
 
-use lightcone_course::protocols::task::{Breach, FaultKind, Objective, ProtocolTask, Role};
-use lightcone_course::protocols::{self, Property, Protocol};
+use lightcone_course::protocols::task::{Breach, FaultKind, GoalState, Objective, ProtocolTask, Role};
+use lightcone_course::protocols::{self, Property, Protocol, rules};
 use lightcone_course::scenes::{RunSpec, Verdict};
 use lightcone_engine::sim::Act;
-use lightcone_words::say;
+use lightcone_words::{say, translate};
 
 use super::{TaskSpec, code, struck};
 use crate::Model;
 use crate::logic::lab::address::final_properties;
 use crate::logic::lab::{protocol, safeguards};
 use crate::logic::lesson::file as lesson_file;
+use crate::logic::lesson::protocol_task::work;
 use crate::state::session::schedule::by_hand;
 
 /// The greatest target that the form accepts.
@@ -28,8 +29,6 @@ pub struct Draft {
     solution: RunSpec,
     /// The kind of each of the solution's faults.
     faults: Vec<FaultKind>,
-    /// Whether the solution has commands that are not given.
-    has_commands: bool,
 }
 
 /// Returns the tasks that the open protocol's run solves, with the violations first.
@@ -84,12 +83,19 @@ fn breaking(
     let objective = if property.is_blocked { Objective::Block } else { Objective::Violate };
     let is_same =
         |it: &Property| is_broken(it) && (it.id, it.is_blocked) == (property.id, property.is_blocked);
-    let mut refusal = None;
+    let (mut refusal, mut solution) = (None, run);
     for start in starts {
         let draft = match final_properties(open, start).iter().any(is_same) {
             true if start.tape.actions().is_empty() => Err(needs_no_fault(open, start, property)),
-            true => Err(say!("set-task.already-given", name = property.name)),
-            false => Draft::new(task_from(open, start, property, objective), run),
+            true if start.tape.actions().iter().any(|it| matches!(it.act, Act::Wipe(_))) => {
+                Err(say!("set-task.already-given", name = property.name))
+            }
+            // The commands and timeouts suffice, so finding them is the task.
+            true => {
+                solution = start;
+                continue;
+            }
+            false => Draft::new(task_from(open, start, property, objective), solution),
         };
         match draft {
             Ok(draft) => return Ok(draft),
@@ -129,7 +135,7 @@ fn differences(healthy: &RunSpec, run: &RunSpec) -> Vec<String> {
     all
 }
 
-/// Returns a task that begins with the run `start`, and allows every fault.
+/// Returns a task that begins with the run `start`, and allows every fault and command.
 fn task_from(open: &Arc<Protocol>, start: &RunSpec, property: &Property, objective: Objective) -> TaskSpec {
     TaskSpec {
         protocol: Arc::clone(open),
@@ -138,6 +144,8 @@ fn task_from(open: &Arc<Protocol>, start: &RunSpec, property: &Property, objecti
         objective,
         settings: differences(&open.run.spec, start),
         is_unlocked: false,
+        has_menus: true,
+        needs_strike: objective != Objective::Restore && !safeguards::struck_in(open, start).is_empty(),
         given: start.tape.clone(),
         kinds: FaultKind::ALL.to_vec(),
         target: MAX_TARGET,
@@ -151,18 +159,24 @@ fn parsed(task: &TaskSpec) -> Result<Arc<ProtocolTask>, String> {
     task.map_err(|why| say!("set-task.invalid", why))?.ok_or_else(|| say!("set-task.differs").to_owned())
 }
 
+/// Returns the given run of `task` with the actions of `run`, and with its values of the unlocked settings.
+fn repeated(task: &ProtocolTask, run: &RunSpec) -> Result<RunSpec, String> {
+    let mut attempt = task.start.clone();
+    attempt.tape = run.tape.clone();
+    let mut settings = attempt.settings().clone();
+    for name in &task.unlocked {
+        let Ok((owner, dial)) = run.find_dial(name) else { continue };
+        settings.dials.insert((*name).to_owned(), run.all_settings().dial(owner, dial));
+    }
+    attempt.set(settings).map_err(|bad| say!("set-task.invalid", why = bad.0))?;
+    Ok(attempt)
+}
+
 impl Draft {
-    /// Limits `task` to the faults of `run`, and checks that a student could repeat that run to solve it.
+    /// Limits `task` to the faults and commands of `run`, and checks that a student could repeat that run to solve it.
     fn new(mut task: TaskSpec, run: &RunSpec) -> Result<Self, String> {
         let judge = parsed(&task)?;
-        let mut solution = judge.start.clone();
-        solution.tape = run.tape.clone();
-        let mut settings = solution.settings().clone();
-        for name in &judge.unlocked {
-            let Ok((owner, dial)) = run.find_dial(name) else { continue };
-            settings.dials.insert((*name).to_owned(), run.all_settings().dial(owner, dial));
-        }
-        solution.set(settings).map_err(|bad| say!("set-task.invalid", why = bad.0))?;
+        let solution = repeated(&judge, run)?;
         let counted = judge.faults(&solution);
         let kind = |role: &Role| if let Role::Fault(kind) = role { Some(*kind) } else { None };
         let faults = Vec::from_iter(counted.roles.iter().filter_map(kind));
@@ -180,7 +194,8 @@ impl Draft {
         }
         task.kinds.retain(|kind| faults.contains(kind));
         task.target = faults.len() as u8;
-        let draft = Self { task, solution, faults, has_commands: counted.roles.contains(&Role::Command) };
+        task.has_menus = counted.roles.contains(&Role::Command);
+        let draft = Self { task, solution, faults };
         draft.check()?;
         Ok(draft)
     }
@@ -200,10 +215,26 @@ impl Draft {
         if task.kinds.is_empty() != (task.target == 0) {
             return Err(say!("set-task.kinds-and-target").to_owned());
         }
-        if !parsed(task)?.is_solved_by(&self.solution) {
-            return Err(say!("set-task.differs").to_owned());
+        let judge = parsed(task)?;
+        match work::goal(&judge, &self.solution) {
+            GoalState::Met if judge.allows(&self.solution) => Ok(()),
+            GoalState::NotDueToStrike => Err(say!("set-task.not-struck", name = task.property.name)),
+            _ => Err(say!("set-task.differs").to_owned()),
         }
-        Ok(())
+    }
+
+    /// Returns a sentence that names a scenario or a reviewed run whose actions and settings solve the task, if any does.
+    pub fn given_away(&self) -> Option<String> {
+        let task = parsed(&self.task).ok()?;
+        let (open, start) = (&self.task.protocol, &task.start);
+        let struck = rules::of(open.heading.id).ok()?.safeguards.iter().filter(|it| it.is_struck(start));
+        let reviewed = struck.map(|it| [rules::SCENARIO_PREFIX, it.id].concat());
+        let mut ids = reviewed.chain(open.scenarios().into_iter().map(|it| it.id.to_owned()));
+        ids.find_map(|id| {
+            let scenario = open.scenario(&id).ok()?;
+            let is_solved = work::earns_point(&task, &repeated(&task, &scenario.run).ok()?);
+            is_solved.then(|| say!("set-task.given-away", name = translate(scenario.heading.name)))
+        })
     }
 
     /// Returns the task as it now is, but with the number of the teacher's own faults as its target.
@@ -230,8 +261,14 @@ impl Draft {
         {
             sentences.push(say!("set-task.given-struck"));
         }
-        if self.has_commands {
+        sentences.extend(self.task.needs_strike.then(|| say!("set-task.needs-strike")));
+        if self.task.has_menus {
             sentences.push(say!("set-task.find-commands"));
+            // The teacher's own faults may have been superfluous.
+            if self.faults.is_empty() {
+                sentences.push(say!("set-task.no-faults"));
+                return sentences.join(" ");
+            }
         }
         format!("{} {}", sentences.join(" "), say!("set-task.own-count", n = self.faults.len()))
     }

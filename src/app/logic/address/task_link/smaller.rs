@@ -8,6 +8,7 @@ use lightcone_words::say;
 
 use super::draft::Draft;
 use crate::logic::lab::search;
+use crate::logic::lesson::protocol_task::work;
 
 /// The number of runs that *Set as task* simulates, including those that shrink a solution.
 const RUNS: u64 = 4_000;
@@ -34,7 +35,7 @@ impl Smaller {
         }
         let (target, usual) =
             (task.target, search::question(&task.protocol, task.start.clone(), Some(task.property)));
-        // Any solution earns the point, whichever rule is to blame.
+        // The task decides whether a struck rule must be to blame.
         let question = Question { budget: runs, struck: Vec::new(), task: Some(Arc::new(task)), ..usual };
         Some(Self { search: Search::new(&question), target, runs_left: runs })
     }
@@ -51,7 +52,9 @@ impl Smaller {
 
     /// Returns a sentence about the smaller solution, and its actions, if one has been found.
     pub fn found(&self) -> Option<(String, Vec<String>)> {
-        let failure = self.search.failure().filter(|it| it.faults < self.target)?;
+        let task = self.search.question().task.as_ref()?;
+        let failure =
+            self.search.failure().filter(|it| it.faults < self.target && work::earns_point(task, &it.run))?;
         let actions = search::actions(&self.search.question().protocol, &failure.run);
         Some((say!("set-task.smaller", n = failure.faults), actions))
     }

@@ -27,6 +27,10 @@ pub struct TaskSpec {
     pub(super) settings: Vec<String>,
     /// Whether the student may change the protocol's settings.
     pub(super) is_unlocked: bool,
+    /// Whether the student may use every command and timeout in the nodes' menus.
+    pub(super) has_menus: bool,
+    /// Whether only a failure that the struck rules cause counts.
+    pub(super) needs_strike: bool,
     /// The actions of the given run.
     pub(super) given: Tape,
     /// The kinds of fault that the student may add.
@@ -49,7 +53,7 @@ impl TaskSpec {
     /// Returns the struck rules that the lesson names and locks. A task in format 1 has none, because released links
     /// must keep their lessons.
     fn stated_rules(&self) -> Vec<&'static Safeguard> {
-        if code::has_listed_settings(self) {
+        if code::format(self) == code::LISTED_SETTINGS {
             return Vec::new();
         }
         struck::by_settings(&self.protocol, &self.settings)
@@ -102,6 +106,8 @@ impl TaskSpec {
             }
         }
         lines.push(format!("shows: {} {verdict}", self.property.id));
+        lines.extend(self.needs_strike.then(|| "cause: strike".to_owned()));
+        lines.extend(self.has_menus.then(|| "commands: all".to_owned()));
         let kinds = Vec::from_iter(self.kinds.iter().map(|kind| kind.id())).join(", ");
         lines.push(match self.target {
             1.. if !kinds.is_empty() => format!("faults: at most {} of {kinds}", self.target),

@@ -13,6 +13,7 @@ use lightcone_engine::sim::{Act, Action, Codec, Tape};
 
 use crate::logic::address::link::former_defaults::{self, Defaults};
 use crate::logic::hand_in::Outcome;
+use crate::logic::lesson::protocol_task::work;
 use crate::state::stored::evidence::{ACTS, ANSWER, OTHER, TEXT, of_tape};
 pub(crate) use crate::state::stored::evidence::{RUN, SHOWN, SOLVED, kind, of_text, program};
 
@@ -59,7 +60,7 @@ pub(crate) fn replay(goal: &ShownRun, task: &Task, evidence: &str, passes: Passe
         return Outcome::Rejected;
     };
     if let Some(task) = task.protocol() {
-        return outcome(Some(task.goal(&run) == GoalState::Met));
+        return outcome(work::GOAL.get().ok().map(|goal| goal(task, &run) == GoalState::Met));
     }
     let Some(reached) = goal.until.reach(&run) else { return Outcome::Failed };
     let (trace, seen) = (reached.engine.trace(), Evidence::new(&reached.engine, &run, reached.is_over));

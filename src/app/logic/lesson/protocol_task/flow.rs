@@ -6,7 +6,7 @@ use lightcone_course::lesson::ShownRun;
 use lightcone_course::protocols::task::GoalState;
 use lightcone_course::scenes::{Evidence, RunSpec};
 
-use super::{current, guard, panel};
+use super::{current, guard, panel, work};
 use crate::logic::address::route::Route;
 use crate::logic::hand_in::evidence;
 use crate::logic::lab::{address, effect, protocol, undo};
@@ -103,7 +103,7 @@ pub(super) fn judge(model: &mut Model) {
         model.status = guard::explain(&task, breach);
         return effect::record_status(model);
     }
-    let (state, end) = task.judge(&run);
+    let (state, end) = work::judge(&task, &run);
     if state == GoalState::Met && faults.count() <= task.target {
         record(model, &run);
         model.lesson.fill_texts(&Evidence::new(end.engine(), &run, true));

@@ -115,6 +115,7 @@ pub(super) fn allows(model: &Model, edit: &Edit) -> bool {
         Edit::Act(_, act) | Edit::Message(act) => match FaultKind::of(act) {
             Some(kind) => has_kind(kind),
             None if matches!(act, Act::Order { .. }) => true,
+            None if matches!(act, Act::Timeout(_)) => open.task.has_menus,
             None => actions.any(|(fault, role)| *role != Role::Given && repairs(act, fault)),
         },
         Edit::SetClock(..) => has_kind(FaultKind::Clock),

@@ -54,8 +54,13 @@ pub fn brief(model: &Model) -> Option<Brief> {
         .any(|it| heading.trim_end_matches('.').eq_ignore_ascii_case(it.trim_end_matches('.')));
     let mut rules = allowed(task);
     let commands = task.protocol.commands(&task.start.start());
-    if let Some(command) = commands.iter().find(|it| matches!(it.act, Some(Act::Order { .. }))) {
+    if task.has_menus {
+        rules = say!("protocol-task.menus", rules);
+    } else if let Some(command) = commands.iter().find(|it| matches!(it.act, Some(Act::Order { .. }))) {
         rules = say!("protocol-task.commands", rules, command = command.label);
+    }
+    if task.needs_strike {
+        rules = say!("protocol-task.needs-strike", rules);
     }
     Some(Brief {
         goal,
@@ -123,6 +128,11 @@ pub(super) fn describe(
         }
         (GoalState::CutShort, _) => (Standing::Rejected, say!("protocol-task.cut-short").to_owned()),
         (GoalState::Harmed(other), _) => (Standing::Rejected, say!("protocol-task.harmed", name, other)),
+        (GoalState::NotDueToStrike, _) => (Standing::Rejected, say!("protocol-task.not-struck", name)),
+        (GoalState::DueToCommands, _) if task.unlocked.is_empty() => {
+            (Standing::Rejected, say!("protocol-task.needs-fault").to_owned())
+        }
+        (GoalState::DueToCommands, _) => (Standing::Rejected, say!("protocol-task.needs-setting").to_owned()),
         (GoalState::Missed, Objective::Violate) => {
             let verdict = say!("protocol-task.not-violated", name);
             match reason::for_miss(model.lesson_id(), end.trace()) {

@@ -157,7 +157,9 @@ pub(super) fn adapt(dials: Dials<'_>, quorums: Quorums, stage: &mut Stage) {
             let member = Member::new(node, &replicas, rules, super::pace(node, is_short)).querying(queries);
             Box::new(member.with_given_write(given_write(&copies, complete, node)))
         } else {
-            Box::new(QuorumClient::new(replicas.clone(), reads, writes).with_rules(writes_back, queries_first))
+            Box::new(
+                QuorumClient::new(replicas.clone(), reads, writes).with_rules(writes_back, queries_first),
+            )
         }
     });
 }
