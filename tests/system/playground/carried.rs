@@ -335,7 +335,10 @@ fn strike_is_not_blamed_for_a_lost_majority() {
     );
     let faults = acts(&model);
     safeguards::set(&mut model, safeguard, false);
-    assert_eq!((acts(&model), protocol::is_blocked(&model)), (faults, true));
+    // A crash that keeps its time may now precede one that follows its event.
+    let restored = acts(&model);
+    assert!(restored.len() == faults.len() && faults.iter().all(|it| restored.contains(it)), "{restored:?}");
+    assert!(protocol::is_blocked(&model));
 }
 
 #[test]

@@ -36,7 +36,10 @@ fn lessons_and_host_pages_strike_like_the_rule_panel() {
             hosted.dispatch(Msg::Dial(name.clone(), 1));
             hosted.dispatch(Msg::ToEnd);
             let task = of_task(id, safeguard.property, &format!("{name} = on"));
-            assert_eq!([hosted.spec().settings(), task.settings()], [tapped.spec().settings(); 2], "{name}");
+            assert_eq!(hosted.spec().settings(), tapped.spec().settings(), "{name}");
+            // A task without a version starts from the protocol's first healthy run.
+            let first = protocols::load_start(id, 1).unwrap();
+            assert_eq!(task.settings(), safeguard.strike(&first.run.spec).unwrap().settings(), "{name}");
             let step = of_lesson(&format!("scene: {}\nset: {name} = on\nuntil: 1 s", task.scene.id));
             for (companion, wanted) in &safeguard.companions {
                 assert_eq!([value(&task, companion), value(&step, companion)], [*wanted; 2], "{name}");

@@ -16,7 +16,7 @@ use super::rules::panel;
 use super::{loaded, pin, protocol, scenario, search, settings};
 use crate::state::msg::view::InstrumentMsg;
 use crate::state::session::Change;
-use crate::state::session::schedule::{Carried, Carrier};
+use self::of_run::{restore, restored_run};
 use crate::{Model, Selection};
 
 /// A failed property, and the sentence that blames the struck safeguards for it.
@@ -170,17 +170,6 @@ pub fn compare(model: &mut Model) {
     model.update_instrument(InstrumentMsg::Show(None));
     model.pin(&restored.run);
     protocol::show_outcome(model);
-}
-
-/// Returns `run` with the `struck` safeguards restored, as *Restore* would make it.
-fn restore(protocol: &Protocol, run: &RunSpec, struck: &[&Safeguard]) -> Option<Carried> {
-    let restored = struck.iter().try_fold(run.clone(), |run, it| it.restore(&run).ok())?;
-    Some(Carrier::of(protocol, run, None).carry(restored))
-}
-
-/// Returns `run` with the `struck` safeguards restored, unless it then suffers other faults and so proves nothing.
-pub(super) fn restored_run(protocol: &Protocol, run: &RunSpec, struck: &[&Safeguard]) -> Option<RunSpec> {
-    restore(protocol, run, struck).filter(|it| it.has_same_faults).map(|it| it.run)
 }
 
 /// Returns the IDs of the properties that hold in `run` with the `struck` safeguards restored. There are none unless

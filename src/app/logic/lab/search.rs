@@ -30,7 +30,7 @@ pub fn question(protocol: &Arc<Protocol>, mut run: RunSpec, property: Option<&'s
         run,
         property,
         seed: Seed(1),
-        restore: safeguards::restored_run,
+        restore: safeguards::of_run::restored_run,
         task: None,
     }
 }

@@ -186,8 +186,7 @@ fn run(protocol: &Protocol, lines: &[Line<'_>], keys: &[&str]) -> Result<RunSpec
             }
         }
     }
-    // *Set as task* names the version, and has always omitted exactly the promises that are 0.
-    if !lines.iter().any(|line| line.1 == "protocol" && line.2.contains(" version ")) {
+    if !is_stored {
         let mut filled = run.settings().clone();
         given_disks::fill_promises(&mut filled);
         run.set(filled).map_err(|bad| (0, bad.0))?;

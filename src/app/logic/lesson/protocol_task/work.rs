@@ -3,12 +3,12 @@
 //! The grader needs this, so this module must not depend on the model.
 
 use lightcone_course::protocols::task::{GoalState, Objective, ProtocolTask, Role};
-use lightcone_course::protocols::{Outcome, Protocol, record_past};
-use lightcone_course::scenes::{RunSpec, Verdict};
+use lightcone_course::protocols::{Outcome, Protocol};
+use lightcone_course::scenes::{Notes, RunSpec, Verdict};
 use lightcone_engine::late;
 
-use crate::logic::lab::safeguards::of_run::struck_in;
-use crate::state::session::schedule::{Schedule, Source};
+use crate::logic::lab::safeguards::of_run::{restored_run, struck_in};
+use crate::state::session::schedule::Carrier;
 
 late! {
     /// [`goal`], for code that loads before the tasks.
@@ -40,8 +40,8 @@ pub fn earns_point(task: &ProtocolTask, run: &RunSpec) -> bool {
 /// Returns whether the task's property survives the actions of `run` once the task's struck safeguards are restored.
 pub(crate) fn is_due_to_strike(task: &ProtocolTask, run: &RunSpec) -> bool {
     let struck = struck_in(&task.protocol, &task.start);
-    let Ok(restored) = struck.iter().try_fold(run.clone(), |run, it| it.restore(&run)) else { return false };
-    let properties = task.protocol.outcome(&carried(&task.protocol, run, restored, &|_| true)).properties;
+    let Some(restored) = restored_run(&task.protocol, &as_handed_in(run), &struck) else { return false };
+    let properties = task.protocol.outcome(&restored).properties;
     properties.iter().any(|it| it.id == task.property && !matches!(it.verdict, Verdict::Broken(_)))
 }
 
@@ -70,22 +70,14 @@ fn is_due_to_commands(task: &ProtocolTask, run: &RunSpec) -> bool {
     !meets(without_commands) && (task.target == 0 || meets(carried(protocol, run, start.clone(), &is_free)))
 }
 
-/// Returns `changed` with those actions of `run` whose index `is_kept`, each moved with its event.
-fn carried(
-    protocol: &Protocol,
-    run: &RunSpec,
-    mut changed: RunSpec,
-    is_kept: &dyn Fn(usize) -> bool,
-) -> RunSpec {
-    let actions = run.tape.actions();
-    if changed.settings() == run.settings() && (0..actions.len()).all(is_kept) {
-        return run.clone();
-    }
-    let recording = record_past(run, protocol.end(run));
-    let engine = recording.engine();
-    let source = Source { trace: engine.trace(), hidden: &protocol.run.picture.without, engine };
-    let mut schedule = Schedule::by_event(source, actions);
-    schedule.interventions.retain(|it| it.index.is_none_or(is_kept));
-    changed.tape = schedule.record(&changed).tape;
-    changed
+/// Returns `changed` with those actions of `run` whose index `is_kept`.
+fn carried(protocol: &Protocol, run: &RunSpec, changed: RunSpec, is_kept: &dyn Fn(usize) -> bool) -> RunSpec {
+    Carrier::of(protocol, &as_handed_in(run), None).only(is_kept).carry(changed).run
+}
+
+/// Returns `run` without its inactive actions and its origin, which the grader never sees.
+fn as_handed_in(run: &RunSpec) -> RunSpec {
+    let mut run = run.clone();
+    run.set_notes(Notes::default());
+    run
 }

@@ -11,7 +11,7 @@ use lightcone_words::say;
 use serde::{Deserialize, Serialize};
 
 use super::inactive::{Inactive, InactiveAction};
-use super::{Recorded, Schedule, Source, nodes};
+use super::{Intervention, Recorded, Schedule, Source, nodes};
 
 /// The actions of a run, ready to be applied to changed versions of it.
 pub(crate) struct Carrier {
@@ -54,9 +54,18 @@ impl Carrier {
     }
 
     /// Leaves out the actions that the change replaces.
-    pub(crate) fn without(mut self, is_replaced: impl Fn(&Act) -> bool) -> Self {
-        self.is_whole &= !self.schedule.interventions.iter().any(|it| is_replaced(&it.act));
-        self.schedule.interventions.retain(|it| !is_replaced(&it.act));
+    pub(crate) fn without(self, is_replaced: impl Fn(&Act) -> bool) -> Self {
+        self.retain(&|it| !is_replaced(&it.act))
+    }
+
+    /// Keeps the actions whose index on the origin's tape `is_kept`.
+    pub(crate) fn only(self, is_kept: &dyn Fn(usize) -> bool) -> Self {
+        self.retain(&|it| it.index.is_none_or(is_kept))
+    }
+
+    fn retain(mut self, is_kept: &dyn Fn(&Intervention) -> bool) -> Self {
+        self.is_whole &= self.schedule.interventions.iter().all(is_kept);
+        self.schedule.interventions.retain(is_kept);
         self
     }
 
