@@ -75,8 +75,9 @@ pub enum BuildMode {
     /// The release build that the extended checks test. Unlike `Optimised`, it also fails if code splitting
     /// fails or a size limit is exceeded, and it spends less time on compression.
     Checked,
-    /// The build that CI tests. It is like `Checked`, but skips link-time optimisation and `wasm-opt`, and so
-    /// has size limits of its own.
+    /// The build that CI tests. It is like `Checked`, but skips `wasm-opt` and the best compression, and so has
+    /// size limits of its own. It keeps link-time optimisation, without which it compiles hardly faster, and its
+    /// modules are so large that the browser tests lose more time than the build saves.
     Ci,
 }
 

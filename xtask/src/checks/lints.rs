@@ -8,7 +8,7 @@ use super::parts::Size;
 use super::report::succeeds;
 use crate::counts::Counts;
 use crate::page::bundle;
-use crate::page::module::{self, PACKAGES};
+use crate::page::module::{PACKAGES, SHARED_BUILD};
 use crate::tools::rust::WASM;
 use crate::{TaskResult, say, shell, tools};
 
@@ -105,16 +105,14 @@ pub fn clippy_wasm(size: Size) -> TaskResult<Counts> {
     let cargo = |command: &str| {
         let mut cargo = shell::cargo();
         cargo.arg(command).args(PACKAGES).args(["--lib", "--bins", "--test", "web"]);
-        cargo.args(["--locked", "--quiet"]);
+        cargo.args(["--target", WASM, "--locked", "--quiet"]);
         cargo
     };
     let clippy = match size {
         Size::Small | Size::Extended => {
-            let mut build = cargo("build");
-            module::share_ci_build_unsplit(&mut build)?;
-            has_no_warning(&mut build)?
+            has_no_warning(cargo("build").args(["--profile", "test"]).envs(SHARED_BUILD))?
         }
-        Size::All => succeeds(cargo("clippy").args(["--target", WASM, "--", "-D", "warnings"])),
+        Size::All => succeeds(cargo("clippy").args(["--", "-D", "warnings"])),
     };
     Ok(clippy + one_wasm_feature_set()?)
 }

@@ -1,4 +1,4 @@
-//! Runs the WebAssembly tests, at the full size with the same commands that a user would. Their settings are in
+//! Runs the WebAssembly tests with the same commands that a user would. Their settings are in
 //! `.cargo/config.toml`.
 
 use std::process::Command;
@@ -6,21 +6,18 @@ use std::process::Command;
 use super::parts::Size;
 use super::report::run_and_count;
 use crate::counts::Counts;
-use crate::page::module;
+use crate::page::module::SHARED_BUILD;
 use crate::tools::rust::WASM;
 use crate::{TaskResult, shell, tools};
 
 /// Runs `tests/web` in Chromium, through cargo.
 pub fn tests(size: Size) -> TaskResult<Counts> {
     let mut cargo = shell::cargo();
-    cargo.arg("test");
     if size == Size::Small {
-        // These are the only tests on WebAssembly, and the build that the check `clippy` has made.
-        module::share_ci_build_unsplit(cargo.args(module::PACKAGES).args(["--locked", "--test", "web"]))?;
-    } else {
-        cargo.args(["--target", WASM]);
+        tools::rust::components()?;
+        cargo.envs(SHARED_BUILD);
     }
-    add_runner(&mut cargo)?;
+    add_runner(cargo.args(["test", "--target", WASM]))?;
     run_and_count(&mut cargo, Counts::read_cargo)
 }
 

@@ -9,7 +9,7 @@ use wasm_bindgen_cli_support::Bindgen;
 use super::BuildMode;
 use super::local_paths::LocalPaths;
 use crate::tools::rust::WASM;
-use crate::{TaskResult, say, shell, tools};
+use crate::{TaskResult, say, shell};
 
 /// The output of wasm-bindgen for one binary.
 pub struct Module {
@@ -44,18 +44,23 @@ pub const APPLICATION: &str = "lightcone";
 /// Names of the workers' binaries, which parse logs, check learners' code and package courses.
 pub const WORKERS: [&str; 3] = ["reader", "judge", "packer"];
 
-/// Environment variable that makes the development page reuse the build of CI's WebAssembly tests.
+/// Environment variable that makes the development page compile in the test profile, with [`SHARED_BUILD`].
 pub const AS_TESTS: &str = "LIGHTCONE_PAGE_AS_TESTS";
 
-/// The profile in `Cargo.toml` of all WebAssembly that CI compiles.
-const CI: &str = "web-ci";
-
-/// The packages that must be compiled again without the feature `split`, for a module that runs as it is.
-const UNSPLIT: [&str; 5] =
-    ["lightcone", "lightcone-app", "lightcone-course", "lightcone-diagram", "lightcone-web"];
-
-/// The condition that selects WebAssembly targets in Cargo's configuration.
-const WASM_CFG: &str = "target_arch = \"wasm32\"";
+/// Environment variables that let Clippy, the WebAssembly tests and trunk's hook share one WebAssembly
+/// build. They are not used with `--all`.
+pub const SHARED_BUILD: [(&str, &str); 4] = [
+    // The profile optimises the dependencies, which takes longer than the WebAssembly tests gain by it.
+    ("CARGO_PROFILE_TEST_OPT_LEVEL", "0"),
+    // Compile through Clippy, so that linting needs no separate build.
+    ("RUSTC_WORKSPACE_WRAPPER", "clippy-driver"),
+    // `.cargo/optimised.toml` has the same two settings, with their reasons.
+    ("CLIPPY_ARGS", "--cap-lints=warn"),
+    (
+        "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS",
+        "-Cdebug-assertions=off -Coverflow-checks=on --cfg=debug_assertions -Aexplicit_builtin_cfgs_in_flags",
+    ),
+];
 
 /// The development page's profile in `Cargo.toml`.
 pub const DEVELOPMENT: &str = "page-dev";
@@ -90,65 +95,26 @@ pub fn build_application() -> TaskResult {
 /// Creates the `cargo build` command for a build mode, without naming a binary.
 fn cargo_build(form: BuildMode) -> TaskResult<Command> {
     let mut cargo = shell::cargo();
-    cargo.arg("build").args(PACKAGES).arg("--locked");
-    match form {
-        BuildMode::Ci => share_ci_build(&mut cargo)?,
-        BuildMode::Development if is_unsplit_ci(form) => share_ci_build_unsplit(&mut cargo)?,
-        BuildMode::Development => {
-            cargo.args(["--target", WASM, "--profile", DEVELOPMENT]);
-        }
-        BuildMode::Release | BuildMode::Optimised | BuildMode::Checked => {
-            cargo.args(["--target", WASM, "--profile", profile(form)]);
-            LocalPaths::find()?.remap(&mut cargo, WASM_CFG, &[]);
-        }
+    cargo.arg("build").args(PACKAGES).args(["--locked", "--target", WASM, "--profile", profile(form).0]);
+    if form != BuildMode::Development {
+        LocalPaths::find()?.remap(&mut cargo, "target_arch = \"wasm32\"", &[]);
+    } else if std::env::var_os(AS_TESTS).is_some() {
+        cargo.envs(SHARED_BUILD);
     }
     Ok(cargo)
 }
 
-/// Gives a Cargo command the target, profile and flags of CI's page.
-fn share_ci_build(cargo: &mut Command) -> TaskResult {
-    tools::rust::components()?;
-    cargo.args(["--target", WASM, "--profile", CI]);
-    // Compile through Clippy, so that linting needs no separate build. The check `clippy` fails on any warning.
-    cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver").env("CLIPPY_ARGS", "--cap-lints=warn");
-    LocalPaths::find()?.remap(cargo, WASM_CFG, &[]);
-    Ok(())
-}
-
-/// Makes a Cargo command reuse the build of CI's page, except for the packages of [`UNSPLIT`]. Those stay
-/// unoptimised, because they run only briefly.
-///
-/// # Errors
-/// Fails if Clippy is missing and cannot be installed.
-pub fn share_ci_build_unsplit(cargo: &mut Command) -> TaskResult {
-    share_ci_build(cargo)?;
-    cargo.args(UNSPLIT.map(|name| format!("--config=profile.{CI}.package.{name}.opt-level=0")));
-    // Share the intermediate files, but do not replace a module that a concurrent job is about to split.
-    cargo.env("CARGO_BUILD_BUILD_DIR", shell::target_dir()).env("CARGO_TARGET_DIR", unsplit_target_dir());
-    Ok(())
-}
-
-fn unsplit_target_dir() -> PathBuf {
-    shell::target_dir().join("unsplit")
-}
-
-/// Returns whether `form` is the development page in the build of CI's WebAssembly tests.
-fn is_unsplit_ci(form: BuildMode) -> bool {
-    form == BuildMode::Development && profile(form) == CI
-}
-
 /// Returns the path of the compiled `.wasm` file for the binary `name`.
 pub fn path(name: &str, form: BuildMode) -> PathBuf {
-    let folder = if is_unsplit_ci(form) { unsplit_target_dir() } else { shell::target_dir() };
-    folder.join(WASM).join(profile(form)).join(format!("{name}.wasm"))
+    shell::target_dir().join(WASM).join(profile(form).1).join(format!("{name}.wasm"))
 }
 
-/// Returns the Cargo profile for a build mode, which also names its output folder.
-fn profile(form: BuildMode) -> &'static str {
+/// Returns the Cargo profile for a build mode, and the name of its output folder.
+fn profile(form: BuildMode) -> (&'static str, &'static str) {
     match form {
-        BuildMode::Development if std::env::var_os(AS_TESTS).is_none() => DEVELOPMENT,
-        BuildMode::Development | BuildMode::Ci => CI,
-        BuildMode::Release | BuildMode::Optimised | BuildMode::Checked => "web",
+        BuildMode::Development if std::env::var_os(AS_TESTS).is_some() => ("test", "debug"),
+        BuildMode::Development => (DEVELOPMENT, DEVELOPMENT),
+        BuildMode::Release | BuildMode::Optimised | BuildMode::Checked | BuildMode::Ci => ("web", "web"),
     }
 }
 
@@ -249,6 +215,17 @@ mod tests {
         for file in ["lightcone-2.wasm", "chunk-3.wasm"] {
             assert!(entry.contains(&format!("new URL(\"{file}\", import.meta.url)")), "{entry}");
         }
+    }
+
+    #[test]
+    fn shared_build_has_the_compiler_flags_of_the_native_tests() {
+        let settings = include_str!("../../../.cargo/optimised.toml");
+        let list = settings.split_once("rustflags = [").and_then(|(_, rest)| rest.split(']').next());
+        let flags = list.expect("the flags").split('"').skip(1).step_by(2);
+        // Only the native tests have a budget of steps.
+        let native = Vec::from_iter(flags.filter(|flag| *flag != "--cfg=count_steps")).join(" ");
+        let shared = SHARED_BUILD.iter().find(|(name, _)| name.ends_with("_RUSTFLAGS"));
+        assert_eq!(shared.map(|(_, flags)| *flags), Some(native.as_str()));
     }
 
     #[test]

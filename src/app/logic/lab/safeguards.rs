@@ -12,11 +12,11 @@ use lightcone_course::scenes::{RunSpec, Verdict};
 use lightcone_words::{say, translate};
 
 pub use self::of_run::struck_in;
+use self::of_run::{restore, restored_run};
 use super::rules::panel;
 use super::{loaded, pin, protocol, scenario, search, settings};
 use crate::state::msg::view::InstrumentMsg;
 use crate::state::session::Change;
-use self::of_run::{restore, restored_run};
 use crate::{Model, Selection};
 
 /// A failed property, and the sentence that blames the struck safeguards for it.
