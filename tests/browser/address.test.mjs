@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { code } from "./editor.mjs";
-import { BLANK, pageTest } from "./harness.mjs";
-import { chooseScene, galleryButton, nodeAction, shownScene } from "./lab.mjs";
+import { BLANK, journey, pageTest } from "./harness.mjs";
+import { chooseScene, galleryButton, nodeAction, shownScene, tools } from "./lab.mjs";
 import { eventually, fromExercises, fromHeaderMenu, section, share, switchOf, toLab } from "./words.mjs";
 
 const go = (page, hash) => page.evaluate((to) => (location.hash = to), hash);
@@ -29,7 +29,9 @@ pageTest("after a visit to the Lab, a lesson's address opens its question", { gu
   await next.locator(".guided .step:not(.cluster) #step-heading").waitFor();
 });
 
-pageTest("#lab opens the debris scene, the shop scene survives a reload, and another scene sets its step's URL", { guided: true, hash: "#lab" }, async ({ page }) => {
+const then = journey("addresses", { guided: true, hash: "#lab", released: ["d223fa9d/ntp"] });
+
+then("#lab opens the debris scene, the shop scene survives a reload, and another scene sets its step's URL", async ({ page }) => {
   await address(page, "#home/debris");
   for (const arrive of [() => chooseScene(page, "shop"), () => page.reload()]) {
     await arrive();
@@ -42,7 +44,10 @@ pageTest("#lab opens the debris scene, the shop scene survives a reload, and ano
   await page.waitForFunction(() => /^#[a-z-]+\/[a-z-]+\/lab$/.test(location.hash));
 });
 
-pageTest("the header's Lab has a lecture mode, and leads back to the earlier run after a reload", { guided: true, hash: "#paxos/mend-acceptor" }, async ({ page }) => {
+const ACCEPTOR = { hash: "#paxos/mend-acceptor", waitFor: '.guided #step-heading:has-text("Fix the acceptor")' };
+const RETRY = { hash: "#thruster/retry", waitFor: '#step-heading:has-text("The retry is on its way")' };
+
+then("the header's Lab has a lecture mode, and leads back to the earlier run after a reload", ACCEPTOR, async ({ page }) => {
   const harm = page.locator(".stage-caption", { hasText: "Two cities are chosen" });
   await harm.waitFor();
   await toLab(page);
@@ -66,7 +71,7 @@ pageTest("the header's Lab has a lecture mode, and leads back to the earlier run
   await harm.waitFor();
 });
 
-pageTest("the Lab offers no earlier run that another lesson has replaced", { guided: true, hash: "#paxos/mend-acceptor" }, async ({ page }) => {
+then("the Lab offers no earlier run that another lesson has replaced", ACCEPTOR, async ({ page }) => {
   await page.locator(".stage-caption", { hasText: "Two cities are chosen" }).waitFor();
   await toLab(page);
   await address(page, "#paxos/mend-acceptor/lab");
@@ -77,6 +82,83 @@ pageTest("the Lab offers no earlier run that another lesson has replaced", { gui
   await section(page, "Lab").click();
   await page.locator(".debris-picture").waitFor();
   await eventually.equal(() => button(page, "Back to your earlier run").count(), 0);
+});
+
+then("an open exercise has its own URL, and closes on navigation", RETRY, async ({ page }) => {
+  const exercise = page.locator("dialog[open] .write");
+  await page.locator("#step-heading").waitFor();
+  await go(page, "#write=lamport");
+  await exercise.waitFor();
+  await page.keyboard.press("Escape");
+  await address(page, "#thruster/retry");
+
+  await go(page, "#write=lamport");
+  await exercise.waitFor();
+  await page.reload();
+  await exercise.waitFor();
+  await address(page, "#write=lamport");
+  await go(page, "#ghost/power-off");
+  await exercise.waitFor({ state: "detached" });
+  await page.waitForFunction(() => location.hash === "#ghost/power-off" && /lease|fenc/i.test(document.title));
+});
+
+then("the sandbox opens with its own program after a lesson's program was shown", { hash: "#ntp", waitFor: 'button:text-is("Whole program")' }, async ({ page }) => {
+  await button(page, "Whole program").click();
+  await eventually.match(() => code(page).text(), /offset/);
+  await fromExercises(page, "Sandbox");
+  await address(page, "#sandbox");
+  await eventually.doesNotMatch(() => code(page.locator(".sandbox")).text(), /offset/);
+});
+
+/**
+ * Delays the response for a lesson's file until `release` is called.
+ * @param {import("playwright-core").BrowserContext} context
+ * @param {string} id
+ */
+async function holdLesson(context, id) {
+  const file = new RegExp(`lessons/${id}\\.md`);
+  const { promise: gate, resolve: release } = Promise.withResolvers();
+  await context.route(file, (route) => gate.then(() => route.continue()));
+  return { requested: context.waitForEvent("request", (request) => file.test(request.url())), release };
+}
+
+then("a new address closes the menu, and hides the old picture while its lesson loads", RETRY, async ({ page, context }) => {
+  const { requested, release } = await holdLesson(context, "gossip");
+  const picture = page.locator(".guided-stage canvas").first();
+  await picture.waitFor();
+  await button(page.getByRole("banner"), "More").click();
+  await page.getByRole("menu").waitFor();
+  await go(page, "#gossip");
+  await requested;
+  await page.getByRole("menu").waitFor({ state: "hidden" });
+  await picture.waitFor({ state: "hidden" });
+  release();
+  await picture.waitFor();
+});
+
+then("manual mode in the Lab continues from a lesson's program", ACCEPTOR, async ({ page }) => {
+  await page.locator(".stage-caption", { hasText: "Two cities are chosen" }).waitFor();
+  await toLab(page);
+  await tools(page);
+  await page.getByRole("button", { name: "Manual mode" }).click();
+  await page.locator(".game.is-won").waitFor();
+});
+
+pageTest("an address that changes while the page starts is opened", { ...BLANK, guided: true }, async ({ context, another }) => {
+  const { requested, release } = await holdLesson(context, "thruster");
+  const page = await another({ hash: "#thruster/retry", waitFor: null });
+  await requested;
+  await go(page, "#raft/two-leaders");
+  release();
+  await page.getByRole("heading", { name: /Two leaders, two writes/ }).waitFor();
+  await address(page, "#raft/two-leaders");
+});
+
+pageTest("an embedded puzzle continues in the Lab in a new tab", { guided: true, hash: "?embed#step/oven" }, async ({ page }) => {
+  const [lab] = await Promise.all([page.waitForEvent("popup"), page.getByRole("button", { name: "Open in the Lab" }).click()]);
+  await lab.locator(".lab-stage").getByRole("button", { name: /^Oven/ }).first().waitFor();
+  await eventually.doesNotMatch(() => lab.locator("body").innerText(), /The link|Opening the link|Opened the shared run|Show the link|assertion in/);
+  await lab.close();
 });
 
 pageTest("a protocol's run survives a reload, Back and a shared link", { guided: true, calm: true, hash: "#home/crdt" }, async ({ page, another }) => {
@@ -123,81 +205,4 @@ pageTest("Back and a reload keep an action that the address does not show yet", 
     await page.locator("#boot").waitFor({ state: "detached" });
     assert.equal(await shown(), latest);
   }
-});
-
-pageTest("an open exercise has its own URL, and closes on navigation", { guided: true, hash: "#thruster/retry" }, async ({ page }) => {
-  const exercise = page.locator("dialog[open] .write");
-  await page.locator("#step-heading").waitFor();
-  await go(page, "#write=lamport");
-  await exercise.waitFor();
-  await page.keyboard.press("Escape");
-  await address(page, "#thruster/retry");
-
-  await go(page, "#write=lamport");
-  await exercise.waitFor();
-  await page.reload();
-  await exercise.waitFor();
-  await address(page, "#write=lamport");
-  await go(page, "#ghost/power-off");
-  await exercise.waitFor({ state: "detached" });
-  await page.waitForFunction(() => location.hash === "#ghost/power-off" && /lease|fenc/i.test(document.title));
-});
-
-pageTest("the sandbox opens with its own program after a lesson's program was shown", { guided: true, hash: "#ntp", released: ["d223fa9d/ntp"] }, async ({ page }) => {
-  await button(page, "Whole program").click();
-  await eventually.match(() => code(page).text(), /offset/);
-  await fromExercises(page, "Sandbox");
-  await address(page, "#sandbox");
-  await eventually.doesNotMatch(() => code(page.locator(".sandbox")).text(), /offset/);
-});
-
-/**
- * Delays the response for a lesson's file until `release` is called.
- * @param {import("playwright-core").BrowserContext} context
- * @param {string} id
- */
-async function holdLesson(context, id) {
-  const file = new RegExp(`lessons/${id}\\.md`);
-  const { promise: gate, resolve: release } = Promise.withResolvers();
-  await context.route(file, (route) => gate.then(() => route.continue()));
-  return { requested: context.waitForEvent("request", (request) => file.test(request.url())), release };
-}
-
-pageTest("an address that changes while the page starts is opened", { ...BLANK, guided: true }, async ({ context, another }) => {
-  const { requested, release } = await holdLesson(context, "thruster");
-  const page = await another({ hash: "#thruster/retry", waitFor: null });
-  await requested;
-  await go(page, "#raft/two-leaders");
-  release();
-  await page.getByRole("heading", { name: /Two leaders, two writes/ }).waitFor();
-  await address(page, "#raft/two-leaders");
-});
-
-pageTest("a new address closes the menu, and hides the old picture while its lesson loads", { ...BLANK, guided: true }, async ({ context, another }) => {
-  const { requested, release } = await holdLesson(context, "gossip");
-  const page = await another({ hash: "#thruster/retry", waitFor: "#step-heading" });
-  const picture = page.locator(".guided-stage canvas").first();
-  await picture.waitFor();
-  await button(page.getByRole("banner"), "More").click();
-  await page.getByRole("menu").waitFor();
-  await go(page, "#gossip");
-  await requested;
-  await page.getByRole("menu").waitFor({ state: "hidden" });
-  await picture.waitFor({ state: "hidden" });
-  release();
-  await picture.waitFor();
-});
-
-pageTest("an embedded puzzle continues in the Lab in a new tab", { guided: true, hash: "?embed#step/oven" }, async ({ page }) => {
-  const [lab] = await Promise.all([page.waitForEvent("popup"), page.getByRole("button", { name: "Open in the Lab" }).click()]);
-  await lab.locator(".lab-stage").getByRole("button", { name: /^Oven/ }).first().waitFor();
-  await eventually.doesNotMatch(() => lab.locator("body").innerText(), /The link|Opening the link|Opened the shared run|Show the link|assertion in/);
-  await lab.close();
-});
-
-pageTest("manual mode in the Lab continues from a lesson's program", { guided: true, hash: "#paxos/mend-acceptor" }, async ({ page }) => {
-  await page.locator(".stage-caption", { hasText: "Two cities are chosen" }).waitFor();
-  await toLab(page);
-  await page.getByRole("button", { name: "Manual mode" }).click();
-  await page.locator(".game.is-won").waitFor();
 });

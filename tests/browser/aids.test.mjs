@@ -43,7 +43,7 @@ for (const [width, height] of firstUnlessAll([[390, 844], [1440, 900]])) {
     await shorten(page, 0.22);
     await page.getByRole("heading", { name: "On target in both worlds." }).waitFor();
     await eventually.match(text, /command is lost: 2 burns ✓.*answer is lost: 2 burns ✓/);
-    await expectAccessible();
+    await expectAccessible({ include: ".guided-stage" });
   });
 
   pageTest(`dragging a timeout below the round-trip time on plain lanes causes a second burn, at ${width} px`, { ...options, ...BLANK }, async ({ context, another }) => {

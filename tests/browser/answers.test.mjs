@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { code } from "./editor.mjs";
-import { openPage, pageTest } from "./harness.mjs";
+import { journey, openPage, pageTest } from "./harness.mjs";
 import { choose, source } from "./sketch.mjs";
 import { button, eventually } from "./words.mjs";
 
@@ -18,7 +18,24 @@ const drafts = (page) =>
       .map((value) => value.split("\n").slice(2).join("\n")),
   );
 
-pageTest("a correction is saved in the document, and an edit of the picture keeps it and the review", LAPTOP, async ({ page }) => {
+const figures = (page) => page.evaluate(() => Object.entries(localStorage).filter(([key]) => key.startsWith("lightcone-figure-")).map(([, value]) => value));
+
+const then = journey("answers", LAPTOP);
+
+then("editing a diagram that was opened from the menu makes no copy", async ({ page }) => {
+  await button(page, "+ Lane").click();
+  await button(page, "Clear").click();
+  await button(page, "+ Lane").click();
+  await eventually.equal(async () => (await figures(page)).length, 2);
+  const before = String((await figures(page)).sort());
+  await button(page, "Your diagrams").click();
+  await page.getByRole("menuitem").last().click();
+  await button(page, "+ Cut").click();
+  await eventually.notEqual(async () => String((await figures(page)).sort()), before);
+  assert.equal((await figures(page)).length, 2);
+});
+
+then("a correction is saved in the document, and an edit of the picture keeps it and the review", { alone: true }, async ({ page }) => {
   await choose(page, "Examples", "Paste Mermaid or PlantUML…");
   await code(page).fill(DOCUMENT);
   await button(page, "Run").click();
@@ -37,7 +54,6 @@ pageTest("a correction is saved in the document, and an edit of the picture keep
   assert.equal(await guess.getAttribute("aria-checked"), "false");
 });
 
-const figures = (page) => page.evaluate(() => Object.entries(localStorage).filter(([key]) => key.startsWith("lightcone-figure-")).map(([, value]) => value));
 const question = (page, label) => page.locator(".findings").getByRole("button", { name: `If “${label}” is sent again` });
 
 async function handle(page, label) {
@@ -51,6 +67,18 @@ async function run(page) {
   await button(page, "Run").click();
   await question(page, "charge").waitFor();
 }
+
+then("the answers to a shared diagram are saved as one diagram", { hash: "#draw", waitFor: ".sketch .lane" }, async ({ page, t }) => {
+  await run(page);
+  await eventually.match(() => page.url(), /#home\/drawing\/./);
+  const recipient = await openPage({ ...LAPTOP, hash: new URL(page.url()).hash });
+  t.after(recipient.close);
+  for (const label of ["charge", "reserve"]) await handle(recipient.page, label);
+  await eventually.deepEqual(async () => (await figures(recipient.page)).map((it) => it.match(/handled/g).length), [2]);
+  await button(recipient.page, "Edit drawing").click();
+  await recipient.page.locator(".sketch .lane").first().waitFor();
+  assert.equal((await figures(recipient.page)).length, 1);
+});
 
 pageTest("answers from two tabs end up in one diagram, which either tab goes on editing", { ...LAPTOP, fresh: true }, async ({ page, another }) => {
   await run(page);
@@ -67,29 +95,4 @@ pageTest("answers from two tabs end up in one diagram, which either tab goes on 
   await page.keyboard.type("x");
   await eventually.match(async () => (await drafts(page)).join(), /More text.\nx/);
   assert.equal((await drafts(page)).length, 1);
-});
-
-pageTest("the answers to a shared diagram are saved as one diagram", LAPTOP, async ({ page, t }) => {
-  await run(page);
-  await eventually.match(() => page.url(), /#home\/drawing\/./);
-  const recipient = await openPage({ ...LAPTOP, hash: new URL(page.url()).hash });
-  t.after(recipient.close);
-  for (const label of ["charge", "reserve"]) await handle(recipient.page, label);
-  await eventually.deepEqual(async () => (await figures(recipient.page)).map((it) => it.match(/handled/g).length), [2]);
-  await button(recipient.page, "Edit drawing").click();
-  await recipient.page.locator(".sketch .lane").first().waitFor();
-  assert.equal((await figures(recipient.page)).length, 1);
-});
-
-pageTest("editing a diagram that was opened from the menu makes no copy", LAPTOP, async ({ page }) => {
-  await button(page, "+ Lane").click();
-  await button(page, "Clear").click();
-  await button(page, "+ Lane").click();
-  await eventually.equal(async () => (await figures(page)).length, 2);
-  const before = String((await figures(page)).sort());
-  await button(page, "Your diagrams").click();
-  await page.getByRole("menuitem").last().click();
-  await button(page, "+ Cut").click();
-  await eventually.notEqual(async () => String((await figures(page)).sort()), before);
-  assert.equal((await figures(page)).length, 2);
 });

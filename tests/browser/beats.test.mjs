@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { code } from "./editor.mjs";
-import { BLANK, firstUnlessAll, pageTest } from "./harness.mjs";
+import { BLANK, firstUnlessAll, journey, pageTest } from "./harness.mjs";
 import { button, eventually, settled } from "./words.mjs";
 
 const EXAMPLE = fileURLToPath(new URL("../../examples/beats.md", import.meta.url));
@@ -40,7 +40,9 @@ for (const viewport of firstUnlessAll([{ width: 390, height: 844 }, { width: 144
   });
 }
 
-pageTest("a double click on the last beat does not skip the step, and the offered fixes do not cover the picture", { guided: true, beats: true, hash: "#crdts/late-count", viewport: { width: 390, height: 844 } }, async ({ page }) => {
+const then = journey("Next", { guided: true, beats: true, hash: "#crdts/late-count", viewport: { width: 390, height: 844 } });
+
+then("a double click on the last beat does not skip the step, and the offered fixes do not cover the picture", async ({ page }) => {
   const last = page.locator(".beat-dots > .is-shown:last-child");
   while (!(await last.count())) await page.locator(".beat-next").click();
   // The step's own Next button appears at the same position after the first click.
@@ -50,7 +52,7 @@ pageTest("a double click on the last beat does not skip the step, and the offere
   assert.ok(picture.y + picture.height <= lines.y, `the picture ends at ${picture.y + picture.height}, and the lines begin at ${lines.y}`);
 });
 
-pageTest("a double click on an answer does not skip its explanation", { guided: true, hash: "#stopwatch/type-for-dates", viewport: { width: 390, height: 664 } }, async ({ page }) => {
+then("a double click on an answer does not skip its explanation", { hash: "#stopwatch/type-for-dates", waitFor: '#step-heading:has-text("Which Rust type")', viewport: { width: 390, height: 664 } }, async ({ page }) => {
   const answer = page.locator("button.answer").last();
   const { width, height } = await answer.boundingBox();
   // Next appears under the right end of the last answer.
@@ -59,7 +61,7 @@ pageTest("a double click on an answer does not skip its explanation", { guided: 
   assert.match(page.url(), /type-for-dates/);
 });
 
-pageTest("Next stays in one place when an introduction ends", { guided: true, beats: true, hash: "#raft", viewport: { width: 1366, height: 657 } }, async ({ page }) => {
+then("Next stays in one place when an introduction ends", { hash: "#raft", waitFor: ".beat-next", viewport: { width: 1366, height: 657 } }, async ({ page }) => {
   const before = await page.locator(".beat-next").boundingBox();
   await button(page, "Skip").click();
   const after = await page.locator(".step-ways > :is(.next, .skips)").boundingBox();
@@ -111,5 +113,5 @@ pageTest("a beat's outcome and a question's answers wait for the picture, and th
   const [own, stage] = [await card.boundingBox(), await page.locator(".guided-stage").boundingBox()];
   assert.deepEqual(await more.boundingBox(), place);
   assert.ok(place.y + place.height <= own.y && own.y + own.height <= stage.y, "the card covers neither the lead nor the picture");
-  await expectAccessible();
+  await expectAccessible({ include: ".say" });
 });

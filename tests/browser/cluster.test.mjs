@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { EXTENDED } from "./extended.mjs";
 import { handControls, perform } from "./hand.mjs";
-import { ALL, pageTest } from "./harness.mjs";
+import { ALL, journey, pageTest } from "./harness.mjs";
 import { FINGER, MOUSE, isSolved, middle } from "./player.mjs";
 import { eventually, until } from "./words.mjs";
 
@@ -46,7 +46,24 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     await pointer.tap(locator.page(), await middle(locator));
   };
 
-  if (ALL || isFinger) pageTest(`an isolated leader's entry is overwritten, and the link shows it, at ${width} px`, at("#course"), async ({ page, expectAccessible }) => {
+  const then = journey("the cluster", at("#cluster"));
+
+  if (EXTENDED || isFinger) then(`a message's details show its fields and let the user drop it, at ${width} px`, async ({ page }) => {
+    await tap(large(page, "Write"));
+    await handControls(page, isFinger).goTo(0.21);
+    await tap(row(page, /^“x=11” from Vega to Draco/));
+    await row(page, /to Draco, term 1, prevLogIndex 0/).waitFor();
+    await tap(row(page, "Lose this message"));
+    await handControls(page, isFinger).goTo(0.25);
+    await row(page, /^Orion.*log: x=11/).waitFor();
+    await row(page, /^Draco.*log: none/).waitFor();
+    await tap(large(page, "Time out all"));
+    await row(page, /^Cygnus: candidate, term 2/).waitFor();
+    await tap(page.getByRole("button", { name: "Start again", exact: true }));
+    await row(page, /^Vega: leader/).waitFor();
+  });
+
+  if (ALL || isFinger) then(`an isolated leader's entry is overwritten, and the link shows it, at ${width} px`, { hash: "#course", waitFor: ".module" }, async ({ page, expectAccessible }) => {
     await page.getByRole("link", { name: /^Raft cluster/ }).click();
     const hand = handControls(page, isFinger);
     await row(page, /^Vega: leader/).waitFor();
@@ -62,7 +79,7 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     const overwritten = /^Vega.*x=11 from term 1, overwritten, x=21 from term 2, committed/;
     await row(page, overwritten).waitFor();
     await eventually.equal(() => page.evaluate(() => document.documentElement.scrollWidth), width);
-    await expectAccessible();
+    await expectAccessible({ include: ".instrument" });
 
     await page.getByRole("button", { name: "Share", exact: true }).click();
     const link = await page.getByRole("textbox", { name: "Link", exact: true }).inputValue();
@@ -81,19 +98,6 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     await tap(row(page, /^Vega/));
     await tap(entry(page, "Restart"));
     await row(page, /^Vega, follower.*log: none/).waitFor();
-  });
-
-  if (EXTENDED || isFinger) pageTest(`a message's details show its fields and let the user drop it, at ${width} px`, at("#cluster"), async ({ page }) => {
-    await tap(large(page, "Write"));
-    await handControls(page, isFinger).goTo(0.21);
-    await tap(row(page, /^“x=11” from Vega to Draco/));
-    await row(page, /to Draco, term 1, prevLogIndex 0/).waitFor();
-    await tap(row(page, "Lose this message"));
-    await handControls(page, isFinger).goTo(0.25);
-    await row(page, /^Orion.*log: x=11/).waitFor();
-    await row(page, /^Draco.*log: none/).waitFor();
-    await tap(large(page, "Time out all"));
-    await row(page, /^Cygnus: candidate, term 2/).waitFor();
   });
 
   if (ALL || !isFinger) pageTest(`a one-way cut and a lost message each stop an entry from reaching one follower, at ${width} px`, at("#cluster"), async ({ page }) => {

@@ -5,7 +5,7 @@
 
 import assert from "node:assert/strict";
 import { EXTENDED } from "./extended.mjs";
-import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
+import { ALL, firstUnlessAll, journey, pageTest } from "./harness.mjs";
 import { tools } from "./lab.mjs";
 import { button, choose, dialog, eventually, names, scene, settled, share, started, status, step, until } from "./words.mjs";
 
@@ -31,7 +31,9 @@ async function compare(page) {
   await settled(page);
 }
 
-pageTest("two branches stand one below the other, and what is chosen in one is in both", async ({ page, expectAccessible, screenshot }) => {
+const then = journey("comparisons");
+
+then("two branches stand one below the other, and what is chosen in one is in both", async ({ page, expectAccessible, screenshot }) => {
   await twoBranches(page);
   await compare(page);
   await eventually.match(() => status(page), /The runs are the same up to step 2\. What happens next in this run: .*\. What happens next in branch 1: Bob · 2 receives “letter” from Alice/);
@@ -53,7 +55,7 @@ pageTest("two branches stand one below the other, and what is chosen in one is i
   await page.keyboard.press("Enter");
   await settled(page);
   await eventually.equal(() => diagram(page).locator(".pane-head.second b").innerText(), "Alice · 1");
-  await expectAccessible();
+  await expectAccessible({ include: ".lab-stage, .inspector" });
   await screenshot("compared");
   await page.getByRole("slider", { name: "Time slider" }).fill("2");
   await settled(page);
@@ -65,11 +67,10 @@ pageTest("two branches stand one below the other, and what is chosen in one is i
 });
 
 for (const colorScheme of firstUnlessAll(["dark", "light"])) {
-  pageTest(`comparing at 360 pixels, ${colorScheme}`, { viewport: { width: 360, height: 800 }, colorScheme }, async ({ page, expectAccessible }) => {
-    await twoBranches(page);
+  then(`comparing at 360 pixels, ${colorScheme}`, { viewport: { width: 360, height: 800 }, colorScheme }, async ({ page, expectAccessible }) => {
+    await step(page, 6);
+    await page.getByRole("radio", { name: "History" }).check();
     await compare(page);
-    // The last line checks the same screen.
-    if (EXTENDED) await expectAccessible();
     await settled(page);
     const places = await Promise.all(
       ["Events and messages", "Events and messages of the run “branch 1”"].map((name) => picture(page, name).boundingBox()),
@@ -78,25 +79,63 @@ for (const colorScheme of firstUnlessAll(["dark", "light"])) {
     assert.ok(places[1].y >= places[0].y + places[0].height, "one below the other");
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);
     assert.ok(wide <= 360, `${wide} pixels`);
-    await expectAccessible();
+    if (EXTENDED) await expectAccessible();
+    await button(diagram(page), "Stop comparing").click();
   });
 }
 
-if (ALL) pageTest("the run of another seed is compared, and a text that is none is refused beside its box", async ({ page, expectAccessible }) => {
+const WIDE = { alone: true, viewport: { width: 1440, height: 900 }, colorScheme: "light" };
+
+/** Starts the first scene again, and takes some turns. */
+async function replay(page, turns) {
   await scene(page, "crossed-letters");
-  await step(page, 4);
-  await page.keyboard.press("i");
-  await page.getByRole("radio", { name: "History" }).check();
-  const box = page.getByRole("textbox", { name: "Compare with another run (enter a seed or a link)" });
-  await box.fill("seven");
-  await box.press("Enter");
+  await button(page, "Reset").click();
+  await step(page, turns);
+}
+
+then("marks that were switched are in the link, and are taken back", WIDE, async ({ page }) => {
+  await replay(page, 4);
+  const open = async () => {
+    await tools(page);
+    await button(page, "Display…").click();
+    const popover = dialog(page, "Display options");
+    await popover.waitFor();
+    return popover;
+  };
+  const words = (popover) => popover.getByRole("checkbox", { name: "Message labels" });
+  const stamps = (popover) => popover.getByRole("checkbox", { name: "Timestamps" });
+  const popover = await open();
+  await words(popover).check();
+  await stamps(popover).uncheck();
+  await page.keyboard.press("Escape");
+  const { fragment } = await share(page);
+  await page.goto(page.url().split("#")[0] + fragment);
+  await page.reload();
+  await started(page);
+  const again = await open();
+  await eventually.deepEqual(async () => [await words(again).isChecked(), await stamps(again).isChecked()], [true, false]);
+  await words(again).uncheck();
   await settled(page);
-  await eventually.match(() => inspector(page).locator(".compare-refused").innerText(), /neither a seed \(a whole number\)/);
-  await box.fill("8");
-  await box.press("Enter");
+  await button(again, "Undo view change").click();
   await settled(page);
-  await picture(page, "Events and messages of the run “seed 8”").waitFor();
-  await expectAccessible();
+  await eventually.ok(() => words(again).isChecked());
+  await page.keyboard.press("Escape");
+});
+
+then("two events are held together, by keys and by hand, with the chain that proves it", WIDE, async ({ page, expectAccessible }) => {
+  await replay(page, 8);
+  await picture(page).focus();
+  await page.keyboard.press("ArrowLeft");
+  await page.keyboard.press("Enter");
+  for (let n = 0; n < 6; n += 1) await page.keyboard.press("ArrowLeft");
+  await page.keyboard.press("Shift+Enter");
+  await eventually.match(() => status(page), /could have caused .*steps? connects them|are concurrent/);
+  await settled(page);
+  await eventually.match(() => inspector(page).innerText(), /Compared with/);
+  await expectAccessible({ include: ".inspector" });
+  await button(inspector(page), "Clear comparison").click();
+  await settled(page);
+  await eventually.doesNotMatch(() => inspector(page).innerText(), /Compared with/);
 });
 
 /** The lanes that are read aloud, from the top. */
@@ -106,8 +145,7 @@ async function lanes(page) {
 }
 
 pageTest("a lane is dragged by its name, moved by keys, and hidden by its menu", async ({ page, expectAccessible }) => {
-  await scene(page, "crossed-letters");
-  await step(page, 4);
+  await replay(page, 4);
   // A lane's name stands at the left edge, level with its card.
   const nameOf = async (name) => {
     await settled(page);
@@ -134,7 +172,7 @@ pageTest("a lane is dragged by its name, moved by keys, and hidden by its menu",
   await page.keyboard.press("l");
   const menu = page.getByRole("menu", { name: /^Lane of / });
   await menu.waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: "[role=menu]" });
   await menu.getByRole("menuitem", { name: "Hide this lane" }).click();
   await eventually.match(() => status(page), /is hidden\./);
   await page.keyboard.press("t");
@@ -142,48 +180,19 @@ pageTest("a lane is dragged by its name, moved by keys, and hidden by its menu",
   await eventually.match(() => page.locator(".events-more").innerText(), /Events not listed because their nodes are hidden: \d+/);
 });
 
-pageTest("marks that were switched are in the link, and are taken back", async ({ page }) => {
+if (ALL) pageTest("the run of another seed is compared, and a text that is none is refused beside its box", async ({ page, expectAccessible }) => {
   await scene(page, "crossed-letters");
   await step(page, 4);
-  const open = async () => {
-    await tools(page);
-    await button(page, "Display…").click();
-    const popover = dialog(page, "Display options");
-    await popover.waitFor();
-    return popover;
-  };
-  const words = (popover) => popover.getByRole("checkbox", { name: "Message labels" });
-  const stamps = (popover) => popover.getByRole("checkbox", { name: "Timestamps" });
-  const popover = await open();
-  await words(popover).check();
-  await stamps(popover).uncheck();
-  await page.keyboard.press("Escape");
-  const { fragment } = await share(page);
-  await page.goto(page.url().split("#")[0] + fragment);
-  await page.reload();
-  await started(page);
-  const again = await open();
-  await eventually.deepEqual(async () => [await words(again).isChecked(), await stamps(again).isChecked()], [true, false]);
-  await words(again).uncheck();
+  await page.keyboard.press("i");
+  await page.getByRole("radio", { name: "History" }).check();
+  const box = page.getByRole("textbox", { name: "Compare with another run (enter a seed or a link)" });
+  await box.fill("seven");
+  await box.press("Enter");
   await settled(page);
-  await button(again, "Undo view change").click();
+  await eventually.match(() => inspector(page).locator(".compare-refused").innerText(), /neither a seed \(a whole number\)/);
+  await box.fill("8");
+  await box.press("Enter");
   await settled(page);
-  await eventually.ok(() => words(again).isChecked());
-});
-
-pageTest("two events are held together, by keys and by hand, with the chain that proves it", async ({ page, expectAccessible }) => {
-  await scene(page, "crossed-letters");
-  await step(page, 8);
-  await picture(page).focus();
-  await page.keyboard.press("ArrowLeft");
-  await page.keyboard.press("Enter");
-  for (let n = 0; n < 6; n += 1) await page.keyboard.press("ArrowLeft");
-  await page.keyboard.press("Shift+Enter");
-  await eventually.match(() => status(page), /could have caused .*steps? connects them|are concurrent/);
-  await settled(page);
-  await eventually.match(() => inspector(page).innerText(), /Compared with/);
+  await picture(page, "Events and messages of the run “seed 8”").waitFor();
   await expectAccessible();
-  await button(inspector(page), "Clear comparison").click();
-  await settled(page);
-  await eventually.doesNotMatch(() => inspector(page).innerText(), /Compared with/);
 });

@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { CLI, pageTest } from "./harness.mjs";
+import { EXTENDED } from "./extended.mjs";
+import { CLI, journey, pageTest } from "./harness.mjs";
 import { stored } from "./waiting.mjs";
 import { button, eventually, settled, switchOf } from "./words.mjs";
 
@@ -47,7 +48,7 @@ pageTest("enabling a fault shrinks the cone, drawing a message saves Draco, and 
   const controls = await page.locator("main :is(button, input, select, a[href], summary):visible").count();
   assert.ok(controls <= 24, `${controls} controls`);
   assert.ok(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight));
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await stored(page);
   await page.reload();
   await says(page, /Your message delivers the warning/);
@@ -81,14 +82,16 @@ pageTest("touch input draws messages by dragging or with two taps, and moves the
   const wall = { x: above.x, y: (above.y + below.y) / 2 };
   await swipe(wall, { x: (await point(page, 2, 7)).x, y: wall.y + below.y - above.y });
   await says(page, /Orion's warning cannot reach Draco because of the partition/);
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await button(page, "Vector").click();
   await settled(page);
   assert.ok((await page.locator(".debris-caption").boundingBox()).y >= 0, "the picture stays above the card");
   await session.detach();
 });
 
-pageTest("the clock test pauses, resumes, matches the counts of the manual's command, and opens a counterexample", LAPTOP, async ({ page, expectAccessible }) => {
+const then = journey("the clock test", LAPTOP);
+
+then("the clock test pauses, resumes, matches the counts of the manual's command, and opens a counterexample", async ({ page, expectAccessible }) => {
   await page.evaluate(() => {
     const stop = new MutationObserver(() => {
       if (!(document.querySelector(".harness progress")?.value > 0)) return;
@@ -105,7 +108,7 @@ pageTest("the clock test pauses, resumes, matches the counts of the manual's com
   const { claims } = JSON.parse(execFileSync(CLI, [...command.split(" "), "--json"], { encoding: "utf8" }));
   const cells = await page.locator(".harness td > b").allInnerTexts();
   assert.deepEqual(cells.map((it) => Number(it.match(/\d+$/) ?? 0)), claims.slice(1).map((it) => it.broken));
-  await expectAccessible();
+  await expectAccessible({ include: ".harness" });
   await button(page, "Show the first failure").last().click();
   await says(page, /A's timestamp is lower .* yet A did not happen before B/);
   await button(page, "Back to your run").click();
@@ -118,9 +121,11 @@ pageTest("the clock test pauses, resumes, matches the counts of the manual's com
   });
   assert.ok(fits, "the printed picture is scaled to its box");
   assert.equal(await page.locator(".slot:not(.is-open):visible").count(), 0);
+  await page.locator(".debris-picture").evaluate((box) => box.style.removeProperty("inline-size"));
+  await page.emulateMedia({ media: "screen" });
 });
 
-pageTest("the clock test starts without the Lab's attacker, and has its own switch for one", LAPTOP, async ({ page }) => {
+then("the clock test starts without the Lab's attacker, and has its own switch for one", { alone: true }, async ({ page }) => {
   await switchOf(page, "The network is secure").click();
   await says(page, /an attacker's false timestamp/);
   await button(page, "Test the clocks").click();

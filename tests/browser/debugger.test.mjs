@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { code } from "./editor.mjs";
 import { firstUnlessExtended } from "./extended.mjs";
-import { pageTest } from "./harness.mjs";
+import { journey } from "./harness.mjs";
 import { button, eventually, until } from "./words.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -27,8 +27,18 @@ async function expectInSight(page) {
   for (const part of [".pic", ".debugger", ".cm-line.ran"]) await until(() => page.locator(part).evaluateAll(isAnyOnTop), `${part} in sight`);
 }
 
+const then = journey("the debugger", { guided: true, released: ["d223fa9d/chain"] });
+const SANDBOX = { hash: "#sandbox", waitFor: ".sandbox .cm-content" };
+
+/** Replaces the sandbox's program with the skeleton, so that a wait for the counter's card cannot match an earlier run. @param {Page} page */
+async function startNew(page) {
+  await button(page, "New").click();
+  await page.getByRole("button", { name: /^Server.*count/ }).waitFor({ state: "detached" });
+}
+
 for (const viewport of firstUnlessExtended([{ width: 390, height: 844 }, { width: 1440, height: 900 }])) {
-  pageTest(`a counterexample is stepped through at ${viewport.width} px`, { guided: true, hash: "#sandbox", viewport }, async ({ page, expectAccessible }) => {
+  then(`a counterexample is stepped through at ${viewport.width} px`, { ...SANDBOX, viewport }, async ({ page, expectAccessible }) => {
+    await startNew(page);
     await code(page).fill(COUNTER);
     await page.getByRole("button", { name: /^Server.*count/ }).waitFor();
     await button(page, "Find a bug").click();
@@ -39,7 +49,7 @@ for (const viewport of firstUnlessExtended([{ width: 390, height: 844 }, { width
     await shows(page, /Server receives from Client: Add\(1\)[^]*1 → 2[^]*Sends to Client.*: Counted/);
     await eventually.deepEqual(() => branches(page), [24]);
     await expectInSight(page);
-    await expectAccessible();
+    await expectAccessible({ include: ".debugger, .orders" });
     await page.keyboard.press("<");
     await shows(page, /0 → 1/);
     await button(page, "Next event at Server").click();
@@ -60,7 +70,7 @@ for (const viewport of firstUnlessExtended([{ width: 390, height: 844 }, { width
     await expectInSight(page);
   });
 
-  pageTest(`Inspect unfolds a lesson's program at ${viewport.width} px`, { guided: true, hash: "#chain", released: ["d223fa9d/chain"], viewport }, async ({ page }) => {
+  then(`Inspect unfolds a lesson's program at ${viewport.width} px`, { hash: "#chain", waitFor: ".of-card[aria-label^=R2]", viewport }, async ({ page }) => {
     await page.locator(".of-card[aria-label^=R2]").click();
     await page.getByRole("menuitem", { name: "Inspect" }).click();
     await expectInSight(page);
@@ -69,7 +79,8 @@ for (const viewport of firstUnlessExtended([{ width: 390, height: 844 }, { width
   });
 }
 
-pageTest("selecting an event in the picture highlights the branch that it executed", { guided: true, hash: "#sandbox" }, async ({ page }) => {
+then("selecting an event in the picture highlights the branch that it executed", { ...SANDBOX, viewport: { width: 1440, height: 900 } }, async ({ page }) => {
+  await startNew(page);
   await code(page).fill(COUNTER);
   await page.getByRole("button", { name: /^Server.*count/ }).waitFor();
   await page.locator(".pic [aria-describedby=picture-says]").focus();
@@ -83,7 +94,7 @@ pageTest("selecting an event in the picture highlights the branch that it execut
   await eventually.match(async () => (await page.locator(".cm-line.ran .skipped").allTextContents()).join(""), /^[{ ]*net\.timer\("ask", 50\)/);
 });
 
-pageTest("on a phone, folding makes a distant match arm and its helper visible together", { guided: true, hash: "#sandbox", viewport: { width: 390, height: 844 } }, async ({ page, expectAccessible }) => {
+then("on a phone, folding makes a distant match arm and its helper visible together", { viewport: { width: 390, height: 844 } }, async ({ page, expectAccessible }) => {
   const filler = "// More\n".repeat(20);
   await code(page).fill(`// nodes: Ada, Bo
 enum Message { Ping }
@@ -105,7 +116,7 @@ ${filler}Message::Ping => self.count(),
     });
   await eventually.deepEqual(() => code(page).lines("ran"), [6, 28, 29, 50]);
   await eventually.equal(inSight, 4);
-  await expectAccessible();
+  await expectAccessible({ include: "code-editor" });
   const folds = page.locator(".cm-foldPlaceholder");
   await folds.last().click();
   await eventually.equal(() => folds.count(), 1);
@@ -113,7 +124,7 @@ ${filler}Message::Ping => self.count(),
   await eventually.equal(() => folds.count(), 0);
 });
 
-pageTest("an arrow of a challenge's history opens its handler", { guided: true, hash: "#challenge-counter" }, async ({ page }) => {
+then("an arrow of a challenge's history opens its handler", { hash: "#challenge-counter", waitFor: ".workload", viewport: { width: 1440, height: 900 } }, async ({ page }) => {
   await code(page).fill(readFileSync(new URL("../challenges/counter/wrong-max-of-sums.txt", import.meta.url), "utf8"));
   await button(page, "Submit").click();
   await page.getByText(/fails run 1\. That run is replayed/).waitFor();

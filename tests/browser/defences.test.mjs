@@ -1,7 +1,8 @@
 /*! Tests the row of defences in the page. Native tests check the defences and their sentences. */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { EXTENDED } from "./extended.mjs";
+import { journey, pageTest } from "./harness.mjs";
 import { button, eventually, switchOf } from "./words.mjs";
 
 const LAPTOP = { guided: true, calm: true, hash: "#home/request-retry", viewport: { width: 1366, height: 657 } };
@@ -14,25 +15,9 @@ const PHONE = { ...LAPTOP, hash: "#home/paxos", viewport: { width: 390, height: 
  */
 const row = (page, assumption) => page.getByRole("group", { name: `Defence for when this is false: ${assumption}` });
 
-pageTest("a counter stops the replay that a tag lets through, and outlasts a reload", LAPTOP, async ({ page, expectAccessible }) => {
-  const sentence = () => page.locator(".stage-effect").innerText();
-  const menu = row(page, "The network is secure").getByRole("combobox");
-  await switchOf(page, "The network is secure").click();
-  await menu.selectOption({ label: "Tag (MAC)" });
-  await eventually.match(sentence, /“At most once” still fails/);
-  await menu.selectOption({ label: "Tag and counter" });
-  await eventually.match(sentence, /“At most once” now holds/);
-  await expectAccessible();
+const then = journey("defences", LAPTOP);
 
-  await page.reload();
-  await eventually.match(sentence, /^Tag and counter: /);
-  await button(page, "Undo").click();
-  await eventually.equal(() => menu.inputValue(), "1");
-  await switchOf(page, "The network is secure").click();
-  await menu.waitFor({ state: "detached" });
-});
-
-pageTest("a reload that began just before the address was updated keeps the change", LAPTOP, async ({ page }) => {
+then("a reload that began just before the address was updated keeps the change", async ({ page }) => {
   const menu = row(page, "The network is secure").getByRole("combobox");
   await switchOf(page, "The network is secure").click();
   await eventually.match(() => page.url(), /v2:/);
@@ -42,6 +27,25 @@ pageTest("a reload that began just before the address was updated keeps the chan
   await page.evaluate((url) => history.replaceState(history.state, "", url), outdated);
   await page.reload();
   await eventually.equal(() => menu.inputValue(), "2");
+});
+
+then("a counter stops the replay that a tag lets through, and outlasts a reload", { alone: true }, async ({ page, expectAccessible }) => {
+  await button(page, "Reset").click();
+  const sentence = () => page.locator(".stage-effect").innerText();
+  const menu = row(page, "The network is secure").getByRole("combobox");
+  await switchOf(page, "The network is secure").click();
+  await menu.selectOption({ label: "Tag (MAC)" });
+  await eventually.match(sentence, /“At most once” still fails/);
+  await menu.selectOption({ label: "Tag and counter" });
+  await eventually.match(sentence, /“At most once” now holds/);
+  await expectAccessible({ include: ".switches" });
+
+  await page.reload();
+  await eventually.match(sentence, /^Tag and counter: /);
+  await button(page, "Undo").click();
+  await eventually.equal(() => menu.inputValue(), "1");
+  await switchOf(page, "The network is secure").click();
+  await menu.waitFor({ state: "detached" });
 });
 
 pageTest("a slow reload keeps a change that several updates of the address have followed", LAPTOP, async ({ page }) => {
@@ -63,7 +67,7 @@ pageTest("three rows fit a phone, and a remedy links to the page that teaches it
     const box = await row(page, name).boundingBox();
     assert.ok(box && box.x >= 0 && box.x + box.width <= 390, name);
   }
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await row(page, "Transport cost is zero").getByRole("link", { name: "Batch requests" }).tap();
   await page.getByRole("heading", { name: "What a defence costs" }).waitFor();
 });

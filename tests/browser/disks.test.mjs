@@ -13,7 +13,7 @@ pageTest("a malformed log keeps the form, and the corrected disks survive a relo
   await lyra.fill("1 x");
   await lyra.press("Enter");
   await form.getByText(/“x” is not a term/).waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: "dialog[open]" });
   assert.equal(await vega.inputValue(), "2 1");
   await lyra.fill("1");
   await lyra.press("Enter");

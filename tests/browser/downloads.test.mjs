@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { code } from "./editor.mjs";
 import { firstUnlessExtended } from "./extended.mjs";
-import { BLANK, DIST, pageTest } from "./harness.mjs";
+import { BLANK, DIST, follow, journey, pageTest } from "./harness.mjs";
 import { openSource } from "./sketch.mjs";
 import { button, eventually, started } from "./words.mjs";
 
@@ -29,7 +29,7 @@ async function retry(context, page, pattern, text) {
   await button(page, "Try again").click();
 }
 
-for (const file of [JUDGE, /\/judge\.js/]) {
+for (const file of firstUnlessExtended([/\/judge\.js/, JUDGE])) {
   pageTest(`a protocol keeps its address and its run if ${file} fails after a reload`, VISITOR, async ({ context, another }) => {
     const page = await another({ hash: FORMER, waitFor: RUN });
     const reliable = page.getByRole("switch", { name: "The network is reliable" });
@@ -105,26 +105,33 @@ async function damage(context, file) {
   return requests;
 }
 
-pageTest("a module with damaged data is downloaded again, and then reported", VISITOR, async ({ context, another }) => {
+const then = journey("damaged downloads", { guided: true, calm: true, expectProblems: true, hash: "#home/raft", waitFor: RUN });
+
+then("a refused link to another protocol leaves the open one", async ({ page }) => {
+  await goTo(page, "#home/lease/v2:AAAA");
+  await button(page, "Keep my session").click();
+  assert.match(await title(page), /Raft/);
+});
+
+then("a module with damaged data is downloaded again, and then reported", { alone: true }, async ({ page, context }) => {
   const requests = await damage(context, JUDGE);
-  const page = await another({ hash: "#home/raft", waitFor: RUN });
   await goTo(page, FORMER);
   await retry(context, page, JUDGE, "Could not load the interpreter");
   await eventually.match(() => title(page), /Paxos/);
   assert.equal(requests.length, 2);
 });
 
-pageTest("a damaged reader is downloaded again, and then reported", VISITOR, async ({ context, another }) => {
+then("a damaged reader is downloaded again, and then reported", { alone: true }, async ({ page, context }) => {
   const requests = await damage(context, /\/reader-\w+\.wasm/);
-  const page = await another({ hash: "#draw", waitFor: ".sketch" });
+  await follow(page, "#draw");
   await (await openSource(page)).fill("a->>b: hello\n{");
   await page.getByText("The log parser could not be loaded").waitFor();
   assert.ok(requests.length >= 2);
 });
 
-pageTest("a damaged packer is downloaded again, and then reported", VISITOR, async ({ context, another }) => {
+then("a damaged packer is downloaded again, and then reported", { alone: true }, async ({ page, context }) => {
   const requests = await damage(context, /\/packer-\w+\.wasm/);
-  const page = await another({ hash: "#write=lamport" });
+  await follow(page, "#write=lamport");
   await button(page, "Download as a Cargo project").click();
   await page.getByText("The download could not be prepared").waitFor();
   assert.equal(requests.length, 2);
@@ -168,11 +175,4 @@ pageTest("a course list that the server fails to send is not replaced by the bui
   await context.route(file, (route) => route.fulfill({ body: "title: Week 3\nthruster\n" }));
   await button(page, "Try again").click();
   await page.getByRole("heading", { name: "Week 3" }).first().waitFor();
-});
-
-pageTest("a refused link to another protocol leaves the open one", VISITOR, async ({ another }) => {
-  const page = await another({ hash: "#home/raft", waitFor: RUN });
-  await goTo(page, "#home/lease/v2:AAAA");
-  await button(page, "Keep my session").click();
-  assert.match(await title(page), /Raft/);
 });

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { code } from "./editor.mjs";
 import { EXTENDED } from "./extended.mjs";
-import { ALL, pageTest } from "./harness.mjs";
+import { ALL, journey, pageTest } from "./harness.mjs";
 import { choose, finger, grid, mouse, openSource, source } from "./sketch.mjs";
 import { button, copied, dialog, eventually, until } from "./words.mjs";
 
@@ -29,8 +29,10 @@ async function type(page, text) {
   await page.keyboard.type(`${text}\n`);
 }
 
-for (const [device, options] of [[mouse, DRAW], [finger, PHONE]]) {
-  pageTest(`a ${device.name} can draw, move, rename and delete, and timestamps update during a drag`, options, async ({ page, expectAccessible }) => {
+const then = journey("drawing", { ...DRAW, permissions: ["clipboard-read", "clipboard-write"] });
+
+for (const [device, register, options] of [[finger, pageTest, PHONE], [mouse, then, {}]]) {
+  register(`a ${device.name} can draw, move, rename and delete, and timestamps update during a drag`, options, async ({ page, expectAccessible }) => {
     const [at, { tap, drag }] = [await clear(page), await device(page)];
     const message = ["a on P, 1 0 0", "Message from a to b"];
     await drag(at(0, 1), at(1, 5));
@@ -40,8 +42,7 @@ for (const [device, options] of [[mouse, DRAW], [finger, PHONE]]) {
     await drag(at(2, 9), at(0, 6));
     await page.getByText(/must arrive after it is sent/).waitFor();
     await tap(at(1, 8));
-    // The test of pasted diagrams runs axe on the wide layout.
-    if (EXTENDED || device === finger) await expectAccessible();
+    if (EXTENDED || device === finger) await expectAccessible(EXTENDED ? {} : { include: ".draw-actions" });
     await button(page, "Rename").click();
     await type(page, "<z>");
     await drag(at(0.75, 4), at(2, 6));
@@ -62,7 +63,7 @@ for (const [device, options] of [[mouse, DRAW], [finger, PHONE]]) {
   });
 }
 
-pageTest("the keyboard can draw, move, label and drop a message", DRAW, async ({ page }) => {
+then("the keyboard can draw, move, label and drop a message", { alone: true }, async ({ page }) => {
   await clear(page);
   const press = async (keys) => {
     for (const key of keys.split(" ")) await page.locator(".sketch").press(key);
@@ -76,7 +77,7 @@ pageTest("the keyboard can draw, move, label and drop a message", DRAW, async ({
   await shows(page, "a on P, 1 0 0", "b on R, 0 0 1");
 });
 
-pageTest("exported files and links preserve the black-and-white setting", { ...DRAW, permissions: ["clipboard-read", "clipboard-write"] }, async ({ page, another }) => {
+then("exported files and links preserve the black-and-white setting", { alone: true }, async ({ page, another }) => {
   await mouse(page).tap((await clear(page))(1, 3));
   await choose(page, "Export", "In black and white");
   const saved = async (item) => {
@@ -94,6 +95,135 @@ pageTest("exported files and links preserve the black-and-white setting", { ...D
   const linked = await another({ ...DRAW, hash });
   await shows(linked, "a on Q, 0 1 0");
   assert.equal(await linked.locator(".lane-name rect").first().getAttribute("fill"), "var(--panel)");
+  await linked.close();
+});
+
+then("Draw has its own URL, and both the browser's Back button and Leave Draw exit it", { hash: "#thruster/2", waitFor: "#step-heading" }, async ({ page }) => {
+  await page.waitForURL(/#thruster\/retry$/);
+  const view = page.getByRole("main", { name: "Draw" });
+  await page.evaluate(() => (location.hash = "#draw"));
+  await view.waitFor();
+  await choose(page, "More", "Open a log");
+  await dialog(page, "Open a log").waitFor();
+  await page.keyboard.press("Escape");
+  await view.waitFor();
+  assert.match(page.url(), /#draw$/);
+  await button(page, "Share").click();
+  assert.match(await page.getByRole("textbox", { name: "Link" }).inputValue(), /#figure=/);
+  await page.keyboard.press("Escape");
+  await page.goBack();
+  await view.waitFor({ state: "hidden" });
+  assert.match(page.url(), /#thruster\/retry$/);
+  await page.goForward();
+  await choose(page, "More", "Leave Draw");
+  await until(() => /#thruster\/retry$/.test(page.url()), "the lesson's address is back");
+});
+
+then("timestamped log lines are drawn as messages", { hash: "#draw", waitFor: ".sketch .lane" }, async ({ page }) => {
+  await (await openSource(page)).fill("10:00:01.100 a -> b: INVITE\n10:00:01.200 b -> a: OK");
+  await eventually.equal(() => page.locator(".sketch .arrow").count(), 2);
+});
+
+/** Pastes `text` outside any input field or, if `name` is given, drops it as a file with that name. */
+function give(page, text, name) {
+  return page.evaluate(([text, name]) => {
+    const data = new DataTransfer();
+    if (name) data.items.add(new File([text], name));
+    else data.setData("text/plain", text);
+    const event = name ? new DragEvent("drop", { dataTransfer: data }) : new ClipboardEvent("paste", { clipboardData: data });
+    document.dispatchEvent(event);
+  }, [text, name]);
+}
+
+const thenImport = journey("importing", DRAW);
+
+thenImport("pasted sentences and a dropped log are drawn and saved, but text that nothing reads is not", async ({ page }) => {
+  const [events, report] = [page.locator(".sketch .event"), page.locator(".draw-report")];
+  const sentences = "P1 sends message m1 to P2\nP2 receives m1\nP2 sends message m2 to P1\nP1 receives m2";
+  const log = 'a {"a":1}\nasks\nb {"a":1, "b":1}\nhears\nb {"a":1, "b":2}\nworks\n';
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await give(page, sentences);
+  await eventually.equal(() => events.count(), 4);
+  await give(page, log, "run.log");
+  await eventually.equal(() => events.count(), 3);
+  await give(page, "Dear all,\nsee you on Monday.");
+  await page.locator("#figure-mistakes .quote").first().waitFor();
+  await eventually.deepEqual(() => saved(page), [sentences, log].toSorted());
+  await button(page, "Undo").click();
+  await eventually.match(() => report.innerText(), /Imported as a log \(ShiViz/);
+});
+
+thenImport("a text over 1 MiB is refused with a message, and the figure stays", { alone: true }, async ({ page }) => {
+  await page.locator("#boot").waitFor({ state: "detached" });
+  const notice = () => page.locator(".draw-notice").textContent();
+  for (const name of [undefined, "large.mmd"]) {
+    await give(page, `A -> B: ${name ? "drop" : "paste"}`);
+    await eventually.equal(notice, "");
+    await give(page, `sequenceDiagram\n${"A->>B: ask\n".repeat(110_000)}`, name);
+    await eventually.match(notice, /larger than 1 MiB/);
+    await eventually.equal(() => page.locator(".sketch .event").count(), 2);
+  }
+});
+
+thenImport("pasted and dropped diagrams are drawn and saved, and a history can be checked for consistency", { alone: true }, async ({ page, expectAccessible }) => {
+  const [events, report] = [page.locator(".sketch .event"), page.locator(".draw-report")];
+  const mermaid = "sequenceDiagram\nloop <i id=x> daily\nA->>B: ask\nend";
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await give(page, mermaid);
+  await eventually.match(() => report.innerText(), /Imported from Mermaid.*is drawn once/s);
+  await page.reload();
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await eventually.equal(() => events.count(), 2);
+  await give(page, "sequenceDiagram\nA=>B");
+  await eventually.match(() => report.innerText(), /^line 2/);
+  await button(page, "Undo").click();
+  await eventually.equal(() => source(page), mermaid);
+  await give(page, `\`\`\`mermaid\n${mermaid}\n\`\`\`\n\`\`\`plantuml\nA -> B ++: ask\nreturn answer\n\`\`\``, "notes.md");
+  await report.getByRole("combobox").selectOption("1");
+  await eventually.equal(() => events.count(), 4);
+  await page.reload();
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await eventually.equal(() => report.getByRole("combobox").inputValue(), "1");
+  await expectAccessible({ include: ".draw-report" });
+  await give(page, "A: W(x)1 from 0 to 3\nB: R(x)0 from 4 to 5");
+  await button(page, "Check consistency").click();
+  await eventually.match(() => page.locator(".log-levels").innerText(), /Linearizable\s+✗.*Sequential\s+✓/s);
+});
+
+thenImport("a chosen branch survives a reload, a link and a run", { hash: "#draw", waitFor: ".sketch .lane" }, async ({ page, another }) => {
+  const text = "sequenceDiagram\nA->>B: ask\nalt cached\nB-->>A: old\nelse not cached\nB->>C: read\nopt audited\nC->>C: log\nend\nend\n";
+  const menu = (of) => of.getByRole("combobox", { name: "Branch of the block on line 3" });
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await give(page, text);
+  await eventually.equal(() => page.locator(".draw-branches select").count(), 2);
+  await menu(page).selectOption({ label: "cached" });
+  await eventually.equal(() => page.locator(".sketch .event").count(), 4);
+  await page.reload();
+  await eventually.equal(() => menu(page).inputValue(), "0");
+  await button(page, "Share").click();
+  const link = dialog(page, /^Share: /).getByRole("textbox", { name: "Link", exact: true });
+  const other = await another({ hash: new URL(await link.inputValue()).hash });
+  await eventually.equal(() => menu(other).inputValue(), "0");
+  await button(other, "Run").click();
+  await button(other, "Edit drawing").click();
+  await eventually.equal(() => menu(other).inputValue(), "0");
+  await openSource(other);
+  assert.equal(await source(other), text);
+
+  // A branch that is chosen in the Lab is saved too.
+  await page.keyboard.press("Escape");
+  await button(page, "Run").click();
+  await page.locator(".diagram-assumptions select").first().selectOption({ label: "not cached" });
+  await page.evaluate(() => (location.hash = "#draw"));
+  await eventually.equal(() => menu(page).inputValue(), "1");
+  await page.reload();
+  await eventually.equal(() => menu(page).inputValue(), "1");
+});
+
+/** Returns the sorted texts of the saved diagrams, without duplicates. */
+const saved = (page) => page.evaluate(() => {
+  const drafts = Object.entries(localStorage).filter(([key]) => key.startsWith("lightcone-figure-"));
+  return [...new Set(drafts.map(([, stored]) => stored.split("\n").slice(2).join("\n")))].sort();
 });
 
 pageTest("no figure is lost to a second tab, a link, Clear or a full storage", DRAW, async ({ page, another }) => {
@@ -137,149 +267,6 @@ pageTest("no figure is lost to a second tab, a link, Clear or a full storage", D
   await page.evaluate(() => localStorage.removeItem("filler"));
   await button(page, "+ Lane").click();
   await eventually.ok(() => page.evaluate(() => Object.values(localStorage).some((text) => text.includes("P, Q, R, S, T, U, V"))));
-});
-
-pageTest("timestamped log lines are drawn as messages", DRAW, async ({ page }) => {
-  await (await openSource(page)).fill("10:00:01.100 a -> b: INVITE\n10:00:01.200 b -> a: OK");
-  await eventually.equal(() => page.locator(".sketch .arrow").count(), 2);
-});
-
-if (ALL) pageTest("a figure opened as a run keeps its Lamport timestamps", DRAW, async ({ page }) => {
-  await page.locator("#boot").waitFor({ state: "detached" });
-  await choose(page, "Timestamps", "Lamport");
-  await page.evaluate(() => {
-    const { fillText } = CanvasRenderingContext2D.prototype;
-    globalThis.written = new Set();
-    CanvasRenderingContext2D.prototype.fillText = function (words, ...where) {
-      globalThis.written.add(words);
-      return fillText.call(this, words, ...where);
-    };
-  });
-  await (await openSource(page)).fill("a does\n".repeat(6) + "a -> b +2");
-  await eventually.equal(() => page.locator(".sketch .event").count(), 8);
-  await choose(page, "More", "Inspect as a log");
-  await until(() => page.evaluate(() => globalThis.written.has("8")), "the arrival's Lamport stamp is painted");
-  await eventually.doesNotMatch(() => page.url(), /#draw/);
-});
-
-pageTest("Draw has its own URL, and both the browser's Back button and Leave Draw exit it", { guided: true, hash: "#thruster/2" }, async ({ page }) => {
-  const view = page.getByRole("main", { name: "Draw" });
-  await page.evaluate(() => (location.hash = "#draw"));
-  await view.waitFor();
-  await choose(page, "More", "Open a log");
-  await dialog(page, "Open a log").waitFor();
-  await page.keyboard.press("Escape");
-  await view.waitFor();
-  assert.match(page.url(), /#draw$/);
-  await button(page, "Share").click();
-  assert.match(await page.getByRole("textbox", { name: "Link" }).inputValue(), /#figure=/);
-  await page.keyboard.press("Escape");
-  await page.goBack();
-  await view.waitFor({ state: "hidden" });
-  assert.match(page.url(), /#thruster\/retry$/);
-  await page.goForward();
-  await choose(page, "More", "Leave Draw");
-  await until(() => /#thruster\/retry$/.test(page.url()), "the lesson's address is back");
-});
-
-/** Pastes `text` outside any input field or, if `name` is given, drops it as a file with that name. */
-function give(page, text, name) {
-  return page.evaluate(([text, name]) => {
-    const data = new DataTransfer();
-    if (name) data.items.add(new File([text], name));
-    else data.setData("text/plain", text);
-    const event = name ? new DragEvent("drop", { dataTransfer: data }) : new ClipboardEvent("paste", { clipboardData: data });
-    document.dispatchEvent(event);
-  }, [text, name]);
-}
-
-pageTest("a text over 1 MiB is refused with a message, and the figure stays", DRAW, async ({ page }) => {
-  await page.locator("#boot").waitFor({ state: "detached" });
-  const notice = () => page.locator(".draw-notice").textContent();
-  for (const name of [undefined, "large.mmd"]) {
-    await give(page, `A -> B: ${name ? "drop" : "paste"}`);
-    await eventually.equal(notice, "");
-    await give(page, `sequenceDiagram\n${"A->>B: ask\n".repeat(110_000)}`, name);
-    await eventually.match(notice, /larger than 1 MiB/);
-    await eventually.equal(() => page.locator(".sketch .event").count(), 2);
-  }
-});
-
-pageTest("pasted and dropped diagrams are drawn and saved, and a history can be checked for consistency", DRAW, async ({ page, expectAccessible }) => {
-  const [events, report] = [page.locator(".sketch .event"), page.locator(".draw-report")];
-  const mermaid = "sequenceDiagram\nloop <i id=x> daily\nA->>B: ask\nend";
-  await page.locator("#boot").waitFor({ state: "detached" });
-  await give(page, mermaid);
-  await eventually.match(() => report.innerText(), /Imported from Mermaid.*is drawn once/s);
-  await page.reload();
-  await page.locator("#boot").waitFor({ state: "detached" });
-  await eventually.equal(() => events.count(), 2);
-  await give(page, "sequenceDiagram\nA=>B");
-  await eventually.match(() => report.innerText(), /^line 2/);
-  await button(page, "Undo").click();
-  await eventually.equal(() => source(page), mermaid);
-  await give(page, `\`\`\`mermaid\n${mermaid}\n\`\`\`\n\`\`\`plantuml\nA -> B ++: ask\nreturn answer\n\`\`\``, "notes.md");
-  await report.getByRole("combobox").selectOption("1");
-  await eventually.equal(() => events.count(), 4);
-  await page.reload();
-  await page.locator("#boot").waitFor({ state: "detached" });
-  await eventually.equal(() => report.getByRole("combobox").inputValue(), "1");
-  await expectAccessible();
-  await give(page, "A: W(x)1 from 0 to 3\nB: R(x)0 from 4 to 5");
-  await button(page, "Check consistency").click();
-  await eventually.match(() => page.locator(".log-levels").innerText(), /Linearizable\s+✗.*Sequential\s+✓/s);
-});
-
-pageTest("pasted sentences and a dropped log are drawn and saved, but text that nothing reads is not", DRAW, async ({ page }) => {
-  const [events, report] = [page.locator(".sketch .event"), page.locator(".draw-report")];
-  const sentences = "P1 sends message m1 to P2\nP2 receives m1\nP2 sends message m2 to P1\nP1 receives m2";
-  const log = 'a {"a":1}\nasks\nb {"a":1, "b":1}\nhears\nb {"a":1, "b":2}\nworks\n';
-  await page.locator("#boot").waitFor({ state: "detached" });
-  await give(page, sentences);
-  await eventually.equal(() => events.count(), 4);
-  await give(page, log, "run.log");
-  await eventually.equal(() => events.count(), 3);
-  await give(page, "Dear all,\nsee you on Monday.");
-  await page.locator("#figure-mistakes .quote").first().waitFor();
-  await eventually.deepEqual(() => saved(page), [sentences, log].toSorted());
-  await button(page, "Undo").click();
-  await eventually.match(() => report.innerText(), /Imported as a log \(ShiViz/);
-});
-
-pageTest("a chosen branch survives a reload, a link and a run", DRAW, async ({ page, another }) => {
-  const text = "sequenceDiagram\nA->>B: ask\nalt cached\nB-->>A: old\nelse not cached\nB->>C: read\nopt audited\nC->>C: log\nend\nend\n";
-  const menu = (of) => of.getByRole("combobox", { name: "Branch of the block on line 3" });
-  await page.locator("#boot").waitFor({ state: "detached" });
-  await give(page, text);
-  await eventually.equal(() => page.locator(".draw-branches select").count(), 2);
-  await menu(page).selectOption({ label: "cached" });
-  await eventually.equal(() => page.locator(".sketch .event").count(), 4);
-  await page.reload();
-  await eventually.equal(() => menu(page).inputValue(), "0");
-  await button(page, "Share").click();
-  const link = dialog(page, /^Share: /).getByRole("textbox", { name: "Link", exact: true });
-  const other = await another({ hash: new URL(await link.inputValue()).hash });
-  await eventually.equal(() => menu(other).inputValue(), "0");
-  await button(other, "Run").click();
-  await button(other, "Edit drawing").click();
-  await eventually.equal(() => menu(other).inputValue(), "0");
-  await openSource(other);
-  assert.equal(await source(other), text);
-
-  // A branch that is chosen in the Lab is saved too.
-  await page.keyboard.press("Escape");
-  await button(page, "Run").click();
-  await page.locator(".diagram-assumptions select").first().selectOption({ label: "not cached" });
-  await page.evaluate(() => (location.hash = "#draw"));
-  await eventually.equal(() => menu(page).inputValue(), "1");
-  await page.reload();
-  await eventually.equal(() => menu(page).inputValue(), "1");
-});
-
-/** Returns the sorted texts of the saved diagrams, without duplicates. */
-const saved = (page) => page.evaluate(() => {
-  const drafts = Object.entries(localStorage).filter(([key]) => key.startsWith("lightcone-figure-"));
-  return [...new Set(drafts.map(([, stored]) => stored.split("\n").slice(2).join("\n")))].sort();
 });
 
 pageTest("a paste into the text edits a diagram with a few lines, and never replaces it with another", PHONE, async ({ page }) => {
@@ -326,7 +313,7 @@ pageTest("a saved diagram can be renamed and deleted", DRAW, async ({ page, expe
   await button(row(1), "Delete").dblclick();
   await row(1).getByText("Deleted").waitFor();
   assert.equal((await saved(page)).length, 1);
-  await expectAccessible();
+  await expectAccessible({ include: "dialog[open]" });
   await page.keyboard.press("Escape");
   await button(page, "+ Lane").click();
   await page.reload();
@@ -337,4 +324,22 @@ pageTest("a saved diagram can be renamed and deleted", DRAW, async ({ page, expe
   await page.keyboard.press("Escape");
   await openSource(page);
   assert.doesNotMatch(await source(page), /Week/);
+});
+
+if (ALL) pageTest("a figure opened as a run keeps its Lamport timestamps", DRAW, async ({ page }) => {
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await choose(page, "Timestamps", "Lamport");
+  await page.evaluate(() => {
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    globalThis.written = new Set();
+    CanvasRenderingContext2D.prototype.fillText = function (words, ...where) {
+      globalThis.written.add(words);
+      return fillText.call(this, words, ...where);
+    };
+  });
+  await (await openSource(page)).fill("a does\n".repeat(6) + "a -> b +2");
+  await eventually.equal(() => page.locator(".sketch .event").count(), 8);
+  await choose(page, "More", "Inspect as a log");
+  await until(() => page.evaluate(() => globalThis.written.has("8")), "the arrival's Lamport stamp is painted");
+  await eventually.doesNotMatch(() => page.url(), /#draw/);
 });

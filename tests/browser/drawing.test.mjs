@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { code } from "./editor.mjs";
-import { pageTest } from "./harness.mjs";
+import { journey } from "./harness.mjs";
 import { outOfSight } from "./sight.mjs";
 import { choose, finger, openSource, source } from "./sketch.mjs";
 import { button, eventually, share, started, stored, switchOf } from "./words.mjs";
@@ -21,7 +21,35 @@ Shop-->>Browser: confirmed
 
 const differences = (page) => page.locator(".drawing-differences").innerText();
 
-pageTest("a pasted checkout charges twice with retries, and survives a reload, a link and editing", LAPTOP, async ({ page, another, expectAccessible }) => {
+const ESSAY = "Ask for the seat map of the northern hall, with the prices of this evening's show";
+const TALL = `${CHECKOUT}${"Browser->>Shop: ask again\nShop-->>Browser: not yet\n".repeat(8)}Browser->>Shop: ${ESSAY}\n`;
+
+/** Pastes and runs a diagram that is taller than its box. Returns a function that reads the box's scroll offsets. */
+async function runTall(page) {
+  await openSource(page);
+  await code(page).fill(TALL);
+  await button(page, "Run").click();
+  await page.locator(".lane-names text").first().waitFor();
+  return () => page.locator(".pane-body").evaluate((box) => ({ left: box.scrollLeft, top: box.scrollTop }));
+}
+
+const then = journey("a drawing on a laptop", { ...LAPTOP, hash: "#draw" });
+
+then("a tall diagram scrolls under its lane names, gives a whole label on a tap, and follows the steps", async ({ page }) => {
+  const offsets = await runTall(page);
+  const names = await page.locator(".lane-names").boundingBox();
+  await page.locator(".pane-body").hover();
+  await page.mouse.wheel(0, 5000);
+  await eventually.equal(async () => (await offsets()).top > 500, true);
+  assert.deepEqual(await page.locator(".lane-names").boundingBox(), names);
+  await page.getByRole("button", { name: /^“Ask for the seat map/ }).click();
+  await page.locator(".menu-title").getByText(ESSAY).waitFor();
+  await page.keyboard.press("Escape");
+  await page.locator("#transport button").first().click();
+  await eventually.equal(async () => (await offsets()).top, 0);
+});
+
+then("a pasted checkout charges twice with retries, and survives a reload, a link and editing", { hash: "#home", waitFor: ".play-pitch" }, async ({ page, another, expectAccessible }) => {
   await page.getByRole("link", { name: "Run your own diagram" }).click();
   await choose(page, "Examples", "Paste Mermaid or PlantUML…");
   await code(page).fill(CHECKOUT);
@@ -58,7 +86,18 @@ pageTest("a pasted checkout charges twice with retries, and survives a reload, a
   assert.equal(await page.getByRole("combobox", { name: "Retries" }).inputValue(), "1");
 });
 
-pageTest("on a phone, an example runs and shows a switch together with its effect", PHONE, async ({ page }) => {
+const thenOnPhone = journey("a drawing on a phone", { ...PHONE, hash: "#draw" });
+
+thenOnPhone("a finger scrolls a tall diagram both ways, even from an arrowhead", async ({ page }) => {
+  const offsets = await runTall(page);
+  const { x, y, width, height } = await page.locator(".of-arrival").first().boundingBox();
+  const start = [x + width / 2, y + height / 2];
+  await (await finger(page)).drag(start, [start[0] - 80, start[1] - 80]);
+  await eventually.equal(async () => Object.values(await offsets()).every((offset) => offset > 20), true);
+  assert.doesNotMatch(await page.locator(".stage-headline").innerText(), /delayed/);
+});
+
+thenOnPhone("on a phone, an example runs and shows a switch together with its effect", { hash: "#home", waitFor: ".play-pitch" }, async ({ page }) => {
   assert.deepEqual(await outOfSight(page, [".play-pitch .to-draw"]), []);
   await page.getByRole("link", { name: "Run your own diagram" }).tap();
   await choose(page, "Examples", "Webhook race condition");
@@ -71,39 +110,4 @@ pageTest("on a phone, an example runs and shows a switch together with its effec
   await button(page, "Another outcome").tap();
   await eventually.match(() => differences(page), /random seed \d+/);
   assert.notEqual(await page.locator(".stage-caption").innerText() + (await differences(page)), before);
-});
-
-const ESSAY = "Ask for the seat map of the northern hall, with the prices of this evening's show";
-const TALL = `${CHECKOUT}${"Browser->>Shop: ask again\nShop-->>Browser: not yet\n".repeat(8)}Browser->>Shop: ${ESSAY}\n`;
-
-/** Pastes and runs a diagram that is taller than its box. Returns a function that reads the box's scroll offsets. */
-async function runTall(page) {
-  await openSource(page);
-  await code(page).fill(TALL);
-  await button(page, "Run").click();
-  await page.locator(".lane-names text").first().waitFor();
-  return () => page.locator(".pane-body").evaluate((box) => ({ left: box.scrollLeft, top: box.scrollTop }));
-}
-
-pageTest("a tall diagram scrolls under its lane names, gives a whole label on a tap, and follows the steps", { ...LAPTOP, hash: "#draw" }, async ({ page }) => {
-  const offsets = await runTall(page);
-  const names = await page.locator(".lane-names").boundingBox();
-  await page.locator(".pane-body").hover();
-  await page.mouse.wheel(0, 5000);
-  await eventually.equal(async () => (await offsets()).top > 500, true);
-  assert.deepEqual(await page.locator(".lane-names").boundingBox(), names);
-  await page.getByRole("button", { name: /^“Ask for the seat map/ }).click();
-  await page.locator(".menu-title").getByText(ESSAY).waitFor();
-  await page.keyboard.press("Escape");
-  await page.locator("#transport button").first().click();
-  await eventually.equal(async () => (await offsets()).top, 0);
-});
-
-pageTest("a finger scrolls a tall diagram both ways, even from an arrowhead", { ...PHONE, hash: "#draw" }, async ({ page }) => {
-  const offsets = await runTall(page);
-  const { x, y, width, height } = await page.locator(".of-arrival").first().boundingBox();
-  const start = [x + width / 2, y + height / 2];
-  await (await finger(page)).drag(start, [start[0] - 80, start[1] - 80]);
-  await eventually.equal(async () => Object.values(await offsets()).every((offset) => offset > 20), true);
-  assert.doesNotMatch(await page.locator(".stage-headline").innerText(), /delayed/);
 });

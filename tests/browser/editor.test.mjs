@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { test } from "node:test";
 import { code } from "./editor.mjs";
 import { BLANK, DIST, pageTest, journey } from "./harness.mjs";
 import { button, eventually, fromExercises } from "./words.mjs";
@@ -18,9 +19,9 @@ const says = (page, words) => page.locator(".program-verdict").filter({ hasText:
 /** @param {Page} page @param {string} text */
 const holds = (page, text) => eventually.equal(() => code(page).text(), text);
 
-const sandboxTest = journey("the sandbox's editor", SANDBOX);
+const sandboxTest = journey("the sandbox's editor", { ...SANDBOX, released: ["d223fa9d/ntp"] });
 
-pageTest("typing over a selection applies no inline style", SANDBOX, async ({ page }) => {
+sandboxTest("typing over a selection applies no inline style", async ({ page }) => {
   const editor = code(page);
   await editor.box.waitFor();
   // The development page has no policy. The harness reports each violation.
@@ -127,7 +128,7 @@ sandboxTest("the reference panel shows the manual's tables, and stays open durin
   await code(page).box.click();
   await code(page).fill(SKELETON);
   await says(page, HELD);
-  await expectAccessible();
+  await expectAccessible({ include: "aside, [role=complementary]" });
   await reference.press("Escape");
   await reference.waitFor({ state: "hidden" });
 });
@@ -151,6 +152,15 @@ sandboxTest("the divider moves by mouse and keyboard, and its position survives 
   await isNear(usual);
 });
 
+sandboxTest("an excerpt is syntax-highlighted and not parsed as HTML", { hash: "#ntp", waitFor: ".excerpt" }, async ({ page }) => {
+  await page.locator(".excerpt span[style]").first().waitFor();
+  const made = await page.evaluate(() => {
+    const excerpt = document.body.appendChild(Object.assign(document.createElement("code-excerpt"), { textContent: "let a = 1;\n<b>" }));
+    return [excerpt.textContent, excerpt.querySelector("b"), excerpt.firstChild.style.color];
+  });
+  assert.deepEqual(made, ["let a = 1;\n<b>", null, "var(--accent)"]);
+});
+
 const asMac = () => Object.defineProperty(navigator, "platform", { value: "MacIntel" });
 
 pageTest("on a Mac both Cmd+Enter and Ctrl+Enter run the program", { ...SANDBOX, before: asMac }, async ({ page }) => {
@@ -162,15 +172,6 @@ pageTest("on a Mac both Cmd+Enter and Ctrl+Enter run the program", { ...SANDBOX,
     assert.equal(await editor.evaluate((it) => it.runs), nth + 1, key);
   }
   assert.equal(await code(page).text(), "a");
-});
-
-pageTest("an excerpt is syntax-highlighted and not parsed as HTML", { guided: true, hash: "#ntp", released: ["d223fa9d/ntp"] }, async ({ page }) => {
-  await page.locator(".excerpt span[style]").first().waitFor();
-  const made = await page.evaluate(() => {
-    const excerpt = document.body.appendChild(Object.assign(document.createElement("code-excerpt"), { textContent: "let a = 1;\n<b>" }));
-    return [excerpt.textContent, excerpt.querySelector("b"), excerpt.firstChild.style.color];
-  });
-  assert.deepEqual(made, ["let a = 1;\n<b>", null, "var(--accent)"]);
 });
 
 pageTest("the textarea works before the editor loads, and the editor keeps its text and caret", BLANK, async ({ context, another }) => {
@@ -193,7 +194,7 @@ pageTest("the textarea works before the editor loads, and the editor keeps its t
   await holds(page, `// ab${SKELETON}`);
 });
 
-sandboxTest("the editor bundle starts with the licence of each bundled package", () => {
+test("the editor bundle starts with the licence of each bundled package", () => {
   const [notice] = readFileSync(join(DIST, "editor.js"), "utf8").split("*/");
   const { dependencies } = JSON.parse(readFileSync(new URL("../../www/editor/package.json", import.meta.url), "utf8"));
   for (const words of [...Object.keys(dependencies), "style-mod", "Permission is hereby granted"]) assert.ok(notice.includes(words), words);

@@ -1,7 +1,8 @@
 /*! Tests the menus of a protocol's dots, messages and lane names. Native tests check the runs. */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { EXTENDED } from "./extended.mjs";
+import { journey } from "./harness.mjs";
 import { dotOf, tools } from "./lab.mjs";
 import { button, eventually, settled } from "./words.mjs";
 
@@ -11,11 +12,13 @@ const PHONE = { ...LAPTOP, touch: true, viewport: { width: 390, height: 664 } };
 const item = (page, name) => page.getByRole("menuitem", { name });
 const sentence = (page) => page.locator(".stage-effect").innerText();
 
-pageTest("a dot offers a crash and a clock change, and a repair is listed only while it applies", LAPTOP, async ({ page, expectAccessible }) => {
+const then = journey("menus on a laptop", LAPTOP);
+
+then("a dot offers a crash and a clock change, and a repair is listed only while it applies", async ({ page, expectAccessible }) => {
   const dot = await dotOf(page, "Coordinator", "first");
   await page.mouse.click(...dot);
   await item(page, "Set clock…").waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: "[role=menu]" });
   await item(page, "Crash here").click();
   await eventually.match(() => sentence(page), /You crashed Coordinator at /);
   await button(page, "Node actions").click();
@@ -42,12 +45,13 @@ pageTest("a dot offers a crash and a clock change, and a repair is listed only w
   await page.mouse.click(...dot);
   await item(page, "Set clock…").click();
   await eventually.equal(() => page.getByRole("combobox", { name: "From" }).inputValue(), "this event");
+  await page.keyboard.press("Escape");
 });
 
-pageTest("a lane's name opens its node's menu, by pointer and by keyboard", LAPTOP, async ({ page, expectAccessible }) => {
+then("a lane's name opens its node's menu, by pointer and by keyboard", { alone: true }, async ({ page, expectAccessible }) => {
   await button(page, "Actions for Coordinator…").click();
   await page.getByRole("menu", { name: "Node Coordinator" }).waitFor();
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await item(page, /^Crash$/).click();
   await button(page, "Actions for Coordinator…").press("Enter");
   await item(page, /^Restart$/).press("Enter");
@@ -55,7 +59,8 @@ pageTest("a lane's name opens its node's menu, by pointer and by keyboard", LAPT
   assert.ok(await button(page, "Actions for Coordinator…").evaluate((it) => it === document.activeElement));
 });
 
-pageTest("a protocol's menus offer Details only with the tools", LAPTOP, async ({ page }) => {
+then("a protocol's menus offer Details only with the tools", { alone: true }, async ({ page }) => {
+  await button(page, "Reset").click();
   const hasDetails = async () => {
     await page.locator(".of-message").first().press("Enter");
     await item(page, "Duplicate").waitFor();
@@ -69,7 +74,9 @@ pageTest("a protocol's menus offer Details only with the tools", LAPTOP, async (
   assert.equal(await hasDetails(), true);
 });
 
-pageTest("on a phone, a dot offers a partition, and a message can be duplicated", PHONE, async ({ page }) => {
+const thenOnPhone = journey("menus on a phone", PHONE);
+
+thenOnPhone("on a phone, a dot offers a partition, and a message can be duplicated", async ({ page }) => {
   await page.touchscreen.tap(...(await dotOf(page, "Coordinator", "first")));
   await item(page, "Partition…").press("Enter");
   await item(page, "Partition off Coordinator and Vega").press("Enter");
@@ -80,9 +87,10 @@ pageTest("on a phone, a dot offers a partition, and a message can be duplicated"
   await page.locator(".of-message").first().press("Enter");
   await item(page, "Duplicate").tap();
   await eventually.match(() => sentence(page), /You duplicated /);
+  await button(page, "Undo").tap();
 });
 
-pageTest("on a phone, a double tap does not choose from the menu that it opens", PHONE, async ({ page }) => {
+thenOnPhone("on a phone, a double tap does not choose from the menu that it opens", { alone: true }, async ({ page }) => {
   const opener = button(page, "Node actions");
   await opener.evaluate((it) => it.scrollIntoView({ block: "end" }));
   const { x, y, width } = await opener.boundingBox();

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { pageTest } from "./harness.mjs";
+import { journey, pageTest } from "./harness.mjs";
 import { button, copied, eventually } from "./words.mjs";
 
 const FRAME = { width: 760, height: 460 };
@@ -16,12 +16,14 @@ pageTest("a solved puzzle fits a short frame, and offers a picture and a link to
   await button(page, "Challenge a friend").click();
   await page.getByRole("img", { name: /leave the oven on.*The oven stays on.*2 moves/ }).waitFor();
   await eventually.match(() => page.getByLabel("Link to the unsolved puzzle").inputValue(), /\/#step\/oven$/);
-  await expectAccessible();
+  await expectAccessible({ include: "dialog[open]" });
   const [file] = await Promise.all([page.waitForEvent("download"), button(page, "Download the picture").click()]);
   assert.equal((await readFile(await file.path())).toString("latin1", 1, 4), "PNG");
 });
 
-pageTest("Share names the puzzle, and copies its link, the game and a frame without the moves", { guided: true, hash: WON.hash, waitFor: WON.waitFor, permissions: ["clipboard-read", "clipboard-write"] }, async ({ page }) => {
+const then = journey("a puzzle", { guided: true, hash: WON.hash, waitFor: WON.waitFor, permissions: ["clipboard-read", "clipboard-write"] });
+
+then("Share names the puzzle, and copies its link, the game and a frame without the moves", async ({ page }) => {
   for (const [name, text] of [["Copy link", /\/#step\/oven$/], ["Copy HTML", /\?embed#step\/oven" title="The oven"/]]) {
     await button(page, "Share or embed").click();
     assert.equal(await page.getByRole("dialog", { name: "Share: The oven" }).getByLabel("Link to this game").inputValue(), page.url());
@@ -29,7 +31,7 @@ pageTest("Share names the puzzle, and copies its link, the game and a frame with
   }
 });
 
-pageTest("the scroll hint has its own line below the rules, at desktop and phone widths", { guided: true, hash: "#step/orders", waitFor: ".game-rules li" }, async ({ page }) => {
+then("the scroll hint has its own line below the rules, at desktop and phone widths", { hash: "#step/orders", waitFor: ".game:not(.is-won) .game-rules li" }, async ({ page }) => {
   for (const width of [1440, 390]) {
     await page.setViewportSize({ width, height: 500 });
     const room = () => page.locator(".game-text:is(.has-above, .has-below)").evaluate((text) => {

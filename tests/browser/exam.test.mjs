@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { CLI, pageTest } from "./harness.mjs";
+import { EXTENDED } from "./extended.mjs";
+import { CLI, journey, pageTest } from "./harness.mjs";
 import { button, eventually } from "./words.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -16,7 +17,9 @@ const link = (page, name) => page.getByRole("main").getByRole("link", { name });
 
 const EXAM = { guided: true, hash: "#practice/exam/7/small/lamport,vector,cut", waitFor: ".problem .lane" };
 
-pageTest("an exam survives a reload, syncs with a second tab, is marked when finished, and prints with its answer key", EXAM, async ({ page, another, expectAccessible }) => {
+const then = journey("exams", EXAM);
+
+then("an exam survives a reload, syncs with a second tab, is marked when finished, and prints with its answer key", async ({ page, another, expectAccessible }) => {
   const { answer } = JSON.parse(execFileSync(CLI, ["practice", "lamport", "--seed", "7", "--size", "small", "--json"], { encoding: "utf8" }));
   for (const [event, stamp] of Object.entries(answer)) await page.getByRole("textbox", { name: `Timestamp of ${event}` }).press(`${stamp}`);
   await page.keyboard.press("Enter");
@@ -24,7 +27,7 @@ pageTest("an exam survives a reload, syncs with a second tab, is marked when fin
   await eventually.deepEqual(() => page.locator(".problem-actions button").allTextContents(), ["Clear", "Next"]);
   await eventually.equal(() => button(page, "Print with answers").count(), 0);
   await eventually.match(() => page.locator(".problem-caption").textContent(), /^Type each/);
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await button(page, "Next").click();
   await page.getByRole("textbox", { name: /'s entry in the vector timestamp of/ }).first().waitFor();
   await page.reload();
@@ -62,38 +65,7 @@ pageTest("an exam survives a reload, syncs with a second tab, is marked when fin
   await button(page, "1. Lamport clocks").waitFor();
 });
 
-const MAP = { guided: true, hash: "#course", waitFor: ".module", viewport: { width: 390, height: 844 }, touch: true };
-
-pageTest("the map, its search, a recap and a summary lead to Practice, and an exam is chosen on a phone", MAP, async ({ page, expectAccessible }) => {
-  await link(page, "Practice problems").waitFor();
-  await page.getByRole("searchbox").fill("orphan");
-  await page.locator('.found-practice a[href^="#practice/cut/"]').waitFor();
-  await page.getByRole("searchbox").fill("mock exam");
-  await eventually.equal(() => page.locator(".found-practice a").count(), 1);
-  await link(page, /^Mock exam/).click();
-  await button(page, "Untick all").click();
-  await eventually.ok(() => button(page, "Start exam").isDisabled());
-  for (const name of ["Snapshots", "Happens-before", "Large"]) await page.getByLabel(name).check();
-  await expectAccessible();
-  await button(page, "Start exam").click();
-  await page.waitForURL(/#practice\/exam\/\d+\/large\/relation,snapshot$/);
-  await button(page, "2. Snapshots").waitFor();
-
-  await go(page, "#practice/exam/7/<b>cuts");
-  await page.getByRole("alert").getByText("“<b>cuts” is neither a size nor a problem type").waitFor();
-
-  await go(page, "#two-questions/summary");
-  await page.locator('.say .to-drills a[href^="#practice/history/"]').waitFor();
-  await go(page, "#in-doubt/summary");
-  await link(page, "All or nothing").click();
-  await page.waitForURL(/#step\/commit/);
-  await go(page, "#course/time");
-  await link(page, "Mock exam").waitFor();
-  await page.locator(".to-drills").getByRole("link", { name: "Consistent cuts" }).click();
-  await page.getByRole("heading", { name: "Is this cut consistent?" }).waitFor();
-});
-
-pageTest("a paper exam prints without its seeds, has a separate answer key, and can be restored from its file", { guided: true, hash: "#teach", waitFor: ".to-exam" }, async ({ page, expectAccessible }) => {
+then("a paper exam prints without its seeds, has a separate answer key, and can be restored from its file", { hash: "#teach", waitFor: ".to-exam" }, async ({ page, expectAccessible }) => {
   const printed = async () => {
     await page.getByRole("button", { name: "Print", disabled: false }).waitFor();
     await page.emulateMedia({ media: "print" });
@@ -107,7 +79,7 @@ pageTest("a paper exam prints without its seeds, has a separate answer key, and 
   await page.getByRole("checkbox", { name: "Consistency models" }).uncheck();
   await page.getByLabel("Points for Raft logs").fill("7");
   await page.getByText("Problems: 3 · Points: 27 · Variants: 2").waitFor();
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await page.reload();
   await button(page, "Make the exam").click();
   const sheets = await printed();
@@ -187,4 +159,35 @@ pageTest("an exam warns that its key can be lost, saves its file on the first Pr
   assert.ok(heads.every((head) => /^Variant [AB]\s+Page \d of \d\s+Name$/.test(head)), heads.join());
   const pdf = await page.pdf({ format: "Letter" });
   assert.equal(pdf.toString("latin1").match(/\/Type \/Page\b/g).length, heads.length, "no page overflows to one without a head");
+});
+
+const MAP = { guided: true, hash: "#course", waitFor: ".module", viewport: { width: 390, height: 844 }, touch: true };
+
+pageTest("the map, its search, a recap and a summary lead to Practice, and an exam is chosen on a phone", MAP, async ({ page, expectAccessible }) => {
+  await link(page, "Practice problems").waitFor();
+  await page.getByRole("searchbox").fill("orphan");
+  await page.locator('.found-practice a[href^="#practice/cut/"]').waitFor();
+  await page.getByRole("searchbox").fill("mock exam");
+  await eventually.equal(() => page.locator(".found-practice a").count(), 1);
+  await link(page, /^Mock exam/).click();
+  await button(page, "Untick all").click();
+  await eventually.ok(() => button(page, "Start exam").isDisabled());
+  for (const name of ["Snapshots", "Happens-before", "Large"]) await page.getByLabel(name).check();
+  if (EXTENDED) await expectAccessible();
+  await button(page, "Start exam").click();
+  await page.waitForURL(/#practice\/exam\/\d+\/large\/relation,snapshot$/);
+  await button(page, "2. Snapshots").waitFor();
+
+  await go(page, "#practice/exam/7/<b>cuts");
+  await page.getByRole("alert").getByText("“<b>cuts” is neither a size nor a problem type").waitFor();
+
+  await go(page, "#two-questions/summary");
+  await page.locator('.say .to-drills a[href^="#practice/history/"]').waitFor();
+  await go(page, "#in-doubt/summary");
+  await link(page, "All or nothing").click();
+  await page.waitForURL(/#step\/commit/);
+  await go(page, "#course/time");
+  await link(page, "Mock exam").waitFor();
+  await page.locator(".to-drills").getByRole("link", { name: "Consistent cuts" }).click();
+  await page.getByRole("heading", { name: "Is this cut consistent?" }).waitFor();
 });

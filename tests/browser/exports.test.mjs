@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { EXTENDED } from "./extended.mjs";
-import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
+import { ALL, firstUnlessAll, journey, pageTest } from "./harness.mjs";
 import { tools } from "./lab.mjs";
 import { button, choose, dialog, eventually, scene, settled, step } from "./words.mjs";
 
@@ -139,7 +139,9 @@ if (ALL) pageTest("two runs that are compared are taken away both", { before: re
   assert.equal(svg.circles, both.reduce((sum, { circles }) => sum + circles, 0));
 });
 
-pageTest("other programs can read what is taken away of a log", { before: remember }, async ({ page }) => {
+const then = journey("exports", { before: remember });
+
+then("other programs can read what is taken away of a log", async ({ page }) => {
   await scene(page, "crossed-letters");
   await step(page, 8);
   const log = (await exported(page, "Log for ShiViz")).toString();
@@ -178,7 +180,7 @@ pageTest("other programs can read what is taken away of a log", { before: rememb
 const NAMES = Array.from({ length: 9 }, (_, nth) => `Payment Gateway ${nth + 1}`);
 const WIDE = ["sequenceDiagram", "title Checkout", ...NAMES.slice(1).map((to, nth) => `${NAMES[nth]}->>${to}: pass the order on`)].join("\n");
 
-pageTest("a phone says that more lanes lie to the side, and saves the same files as a laptop", { hash: "#draw" }, async ({ page }) => {
+then("a phone says that more lanes lie to the side, and saves the same files as a laptop", { hash: "#draw", waitFor: ".sketch" }, async ({ page }) => {
   const saved = async (opener, item) => {
     await button(page, opener).click();
     const [download] = await Promise.all([page.waitForEvent("download"), item.click()]);

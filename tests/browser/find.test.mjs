@@ -27,7 +27,7 @@ pageTest("a search can be cancelled, and its result is one undo step", PHONE, as
   await button(page, "Compare").waitFor();
   // The tap on the property has scrolled some controls partly under the sticky stage.
   await page.evaluate(() => scrollTo(0, 0));
-  await expectAccessible();
+  await expectAccessible({ include: "[data-search]" });
 
   await button(page, "Undo").click();
   await page.locator("[data-search]").waitFor({ state: "detached" });

@@ -2,8 +2,8 @@
  * logic.
  */
 
-import { pageTest } from "./harness.mjs";
-import { shownScene } from "./lab.mjs";
+import { journey } from "./harness.mjs";
+import { shownScene, tools } from "./lab.mjs";
 import { button, eventually, scene, status } from "./words.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -14,7 +14,9 @@ const says = (page, caption) => eventually.match(() => page.locator(".game-capti
 /** @param {Page} page @param {RegExp} name */
 const tap = (page, name) => page.getByRole("button", { name }).first().click();
 
-pageTest("manual mode opens from the Lab and the sandbox, and its state survives a reload", async ({ page, expectAccessible }) => {
+const then = journey("manual mode");
+
+then("manual mode opens from the Lab and the sandbox, and its state survives a reload", async ({ page, expectAccessible }) => {
   await scene(page, "herd");
   await button(page, "Manual mode").dispatchEvent("click");
   await eventually.match(() => status(page), /up to 5 nodes, but this one has 13/);
@@ -50,8 +52,8 @@ pageTest("manual mode opens from the Lab and the sandbox, and its state survives
   await expectAccessible();
 });
 
-pageTest("a protocol's tools do not offer manual mode", { guided: true, calm: true, hash: "#home/paxos", waitFor: ".properties" }, async ({ page }) => {
-  await button(page, "Tools").click();
+then("a protocol's tools do not offer manual mode", { hash: "#home/paxos", waitFor: ".properties" }, async ({ page }) => {
+  await tools(page);
   await button(page, "Run until…").waitFor();
   await eventually.equal(() => button(page, "Manual mode").count(), 0);
 });

@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
-import { firstUnlessExtended } from "./extended.mjs";
-import { BLANK, pageTest } from "./harness.mjs";
+import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
+import { BLANK, journey, pageTest } from "./harness.mjs";
 import { outOfSight } from "./sight.mjs";
 import { shownScene, tab } from "./lab.mjs";
-import { at, button, choice, eventually, section, step, toLab, until } from "./words.mjs";
+import { at, button, choice, eventually, section, settled, step, toLab, until } from "./words.mjs";
 
 const LESSONS = readdirSync(new URL("../../www/lessons", import.meta.url)).filter((file) => !/^(challenge-|practice-|puzzles-|five-outcomes)/.test(file)).length;
 
@@ -17,7 +17,7 @@ const front = (page) => page.locator("main").getByRole("heading", { name: /^See 
 for (const [colorScheme, viewport] of firstUnlessExtended([["dark", { width: 390, height: 664 }], ["light", { width: 1366, height: 657 }]])) {
   pageTest(`the front page leads into the course, ${colorScheme}`, visitor({ colorScheme, viewport }), async ({ page, expectAccessible }) => {
     await page.locator("#boot").waitFor({ state: "detached" });
-    await expectAccessible();
+    if (EXTENDED) await expectAccessible();
     assert.deepEqual(await outOfSight(page, [".play-pitch .to-course", ".play-pitch .to-draw", ".play-pitch .to-protocols"]), []);
     assert.match(await page.locator(".to-protocols").innerText(), /Raft and other protocols/);
     const destinations = await page.locator('main a[href^="#"]').evaluateAll((all) => all.map((it) => it.getAttribute("href")));
@@ -39,7 +39,7 @@ for (const [colorScheme, viewport] of firstUnlessExtended([["dark", { width: 390
       for (const nth of [1, 0]) await page.locator(".module h2").nth(nth).click();
     }
     await eventually.ok(() => page.locator(".outcome").evaluateAll((all) => all.length === 5 && all.every((it) => it.getBoundingClientRect().bottom <= innerHeight)), "the outcomes are on the first screen");
-    await expectAccessible();
+    if (EXTENDED) await expectAccessible();
     await eventually.ok(() => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing reaches out of the window");
     if (viewport.width < 700) await page.locator(".module summary").first().click();
     await page.locator(".topic", { hasText: "Retries and idempotency" }).click();
@@ -53,18 +53,9 @@ for (const [colorScheme, viewport] of firstUnlessExtended([["dark", { width: 390
   });
 }
 
-pageTest("search finds a lesson by an italic term before the lesson file has loaded", visitor({ waitFor: null, html: "<!doctype html><link rel=icon href=data:,>" }), async ({ context, another }) => {
-  await context.route("**/lessons/**", () => {});
-  const page = await another({ hash: "#course" });
-  await page.locator("#boot").waitFor({ state: "detached" });
-  await page.getByRole("searchbox").fill("BULKHEAD");
-  await page.getByText("Not all lessons are loaded yet.").waitFor();
-  await eventually.deepEqual(() => page.locator(".found-lessons a").allInnerTexts(), ["Cascading failure"]);
-  await page.getByRole("searchbox").fill("zebra");
-  await page.getByText(/^Nothing was found/).waitFor();
-});
+const then = journey("the front page and the map", visitor({ hash: "#course", released: ["ghost"] }));
 
-pageTest("More lessons is collapsed by default, and search finds a lesson in it", visitor({ hash: "#course" }), async ({ page }) => {
+then("More lessons is collapsed by default, and search finds a lesson in it", async ({ page }) => {
   const shown = () => page.locator(".shelf a:visible").count();
   await page.getByText("More lessons").waitFor();
   await eventually.equal(shown, 0);
@@ -74,9 +65,11 @@ pageTest("More lessons is collapsed by default, and search finds a lesson in it"
   await page.getByRole("searchbox").fill("chaos engineering");
   await page.locator(".found-lessons").getByRole("link", { name: /^Chaos engineering/ }).click();
   await page.waitForURL(/#chaos-day\//);
+  await page.locator(".guided-stage:not(.is-stale)").waitFor();
+  await settled(page);
 });
 
-pageTest("the front page links to Puzzles, Draw, Raft, Practice and Teach, and #home/switches still opens its scene", visitor(), async ({ page }) => {
+then("the front page links to Puzzles, Draw, Raft, Practice and Teach, and #home/switches still opens its scene", { hash: "#home", waitFor: ".play-pitch" }, async ({ page }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
   for (const [name, address] of [["Solve a puzzle", /#step/], ["Run your own diagram", /#draw$/], ["Run Raft and other protocols", /#home\/raft/], ["Test yourself", /#practice$/], ["For teachers", /#teach$/]]) {
     await page.evaluate(() => (location.hash = "#home"));
@@ -87,40 +80,13 @@ pageTest("the front page links to Puzzles, Draw, Raft, Practice and Teach, and #
   await eventually.equal(() => shownScene(page), "switches");
 });
 
-/** Runs in the page. Postpones the autosave timer, so that the session is saved only when the page is left. */
-function storeLate() {
-  const set = setTimeout;
-  globalThis.setTimeout = (then, millis, ...rest) => set(then, millis === 500 ? 600_000 : millis, ...rest);
-}
-
-pageTest("visiting the front page does not change the Lab's session", { hash: "#thruster/start/lab", reducedMotion: "no-preference", before: storeLate }, async ({ page }) => {
-  await step(page, 3);
-  await page.evaluate(() => (location.hash = "#home"));
-  await page.locator(".play-faults .switch").first().click();
-  await page.keyboard.press(".");
-  await page.reload();
-  await page.locator("#boot").waitFor({ state: "detached" });
-  await front(page).waitFor();
-  await page.evaluate(() => (location.hash = "#lab"));
-  await page.waitForURL(/#thruster\/silence\/lab$/);
-  await at(page, 3);
-});
-
-pageTest("a lesson's address does not show the front page while the program loads", visitor(BLANK), async ({ context, another }) => {
-  await context.route(/\.wasm/, () => {});
-  for (const [hash, isShown] of [["#thruster/2", false], ["#home", true]]) {
-    const page = await another({ hash, waitFor: "#boot-says" });
-    await eventually.equal(() => page.locator("#boot h1").isVisible(), isShown, hash);
-  }
-});
-
-pageTest("lecture mode is controlled by keyboard, and Escape exits it", visitor(), async ({ page, expectAccessible }) => {
+then("lecture mode is controlled by keyboard, and Escape exits it", { hash: "#home", waitFor: ".play-pitch" }, async ({ page, expectAccessible }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
   await section(page, "Teach").click();
   await link(page, "Try lecture mode").click();
   await page.locator(".is-lecture #step-heading").waitFor({ state: "attached" });
   await eventually.ok(async () => (await page.locator(".pic").boundingBox()).width > 1000);
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   const turn = async () => Number(await page.getByRole("slider", { name: "Time slider" }).inputValue());
   const asked = await turn();
   await page.keyboard.press(".");
@@ -145,7 +111,7 @@ pageTest("lecture mode is controlled by keyboard, and Escape exits it", visitor(
   await page.waitForURL(/#thruster\/retry\/show$/);
 });
 
-pageTest("the user can leave a lesson for the course map while its table is being computed", visitor({ hash: "#ghost/3", released: ["ghost"] }), async ({ page }) => {
+then("the user can leave a lesson for the course map while its table is being computed", { hash: "#ghost/3", waitFor: '#step-heading:has-text("Which remedy works")' }, async ({ page }) => {
   await page.locator(".answer").first().click();
   await page.locator(".board progress").waitFor();
   await page.getByRole("link", { name: "Course", exact: true }).click();
@@ -184,4 +150,42 @@ pageTest("a step that runs a different scene still belongs to its own lesson", v
   await eventually.equal(() => shownScene(page), "crossed-letters");
   await host.evaluate((src) => document.body.append(Object.assign(document.createElement("iframe"), { src })), address.replace("#", "?embed#"));
   await until(() => host.evaluate(() => globalThis.told?.lesson === "thruster" && globalThis.told.step === 2), "the host is told the lesson");
+});
+
+pageTest("search finds a lesson by an italic term before the lesson file has loaded", visitor({ waitFor: null, html: "<!doctype html><link rel=icon href=data:,>" }), async ({ context, another }) => {
+  await context.route("**/lessons/**", () => {});
+  const page = await another({ hash: "#course" });
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await page.getByRole("searchbox").fill("BULKHEAD");
+  await page.getByText("Not all lessons are loaded yet.").waitFor();
+  await eventually.deepEqual(() => page.locator(".found-lessons a").allInnerTexts(), ["Cascading failure"]);
+  await page.getByRole("searchbox").fill("zebra");
+  await page.getByText(/^Nothing was found/).waitFor();
+});
+
+/** Runs in the page. Postpones the autosave timer, so that the session is saved only when the page is left. */
+function storeLate() {
+  const set = setTimeout;
+  globalThis.setTimeout = (then, millis, ...rest) => set(then, millis === 500 ? 600_000 : millis, ...rest);
+}
+
+pageTest("visiting the front page does not change the Lab's session", { hash: "#thruster/start/lab", reducedMotion: "no-preference", before: storeLate }, async ({ page }) => {
+  await step(page, 3);
+  await page.evaluate(() => (location.hash = "#home"));
+  await page.locator(".play-faults .switch").first().click();
+  await page.keyboard.press(".");
+  await page.reload();
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await front(page).waitFor();
+  await page.evaluate(() => (location.hash = "#lab"));
+  await page.waitForURL(/#thruster\/silence\/lab$/);
+  await at(page, 3);
+});
+
+pageTest("a lesson's address does not show the front page while the program loads", visitor(BLANK), async ({ context, another }) => {
+  await context.route(/\.wasm/, () => {});
+  for (const [hash, isShown] of [["#thruster/2", false], ["#home", true]]) {
+    const page = await another({ hash, waitFor: "#boot-says" });
+    await eventually.equal(() => page.locator("#boot h1").isVisible(), isShown, hash);
+  }
 });

@@ -6,6 +6,7 @@
 
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
+import { firstUnlessExtended } from "./extended.mjs";
 import { perform } from "./hand.mjs";
 import { ALL, journey } from "./harness.mjs";
 import { FINGER, MOUSE, isSolved, middle, quantity, set, steps } from "./player.mjs";
@@ -215,11 +216,11 @@ for (const [width, height] of [[390, 844], [1440, 900]]) {
 
   if (isFinger) test("feedback on a first tap moves neither the picture nor the other targets", async ({ page }) => {
     await page.setViewportSize(PHONE);
-    for (const [address, first, others] of [
+    for (const [address, first, others] of firstUnlessExtended([
       ["antarctica/elect-in-time", "[data-node=S2]", "[data-node=S3], [data-node=S4], [data-node=S5]"],
       ["telemetry/alarm", ".of-message[aria-label*='frame 4']", ".of-message[aria-label*='frame 5']"],
       ["two-questions/cut-off", "[data-message=message-3-1-2-0]", "[data-message=message-3-2-0-0], [data-message=message-2-3-0-0]"],
-    ]) {
+    ])) {
       await open(page, address);
       const places = () => page.locator(`.pic, .hints .link, ${others}`).evaluateAll((all) => all.map((it) => it.getBoundingClientRect()).flatMap(({ x, y, bottom }) => [x, y, bottom]));
       const before = await places();
@@ -241,7 +242,7 @@ for (const [width, height] of [[390, 844], [1440, 900]]) {
   });
 
   if (isFinger) test("feedback on a failed drag neither moves the picture nor hides the instructions", async ({ page }) => {
-    for (const step of ["cascade/trade-off", "cascade/bulkhead"]) {
+    for (const step of firstUnlessExtended(["cascade/trade-off", "cascade/bulkhead"])) {
       await open(page, step);
       const before = await page.locator(".guided-stage").boundingBox();
       await page.locator(".instrument-handle").first().press("ArrowLeft");

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { saved } from "./hand-in.mjs";
-import { pageTest } from "./harness.mjs";
+import { journey, pageTest } from "./harness.mjs";
 import { button, dialog, eventually } from "./words.mjs";
 
 const TEACH = { guided: true, hash: "#teach", reducedMotion: "reduce" };
@@ -69,7 +69,9 @@ pageTest("a late batch for Moodle has only the new grades that the teacher confi
   await page.getByText(/you have rejected the match/).waitFor();
 });
 
-pageTest("a roster's assignment, number column and code page are chosen in the report", COURSE, async ({ page }) => {
+const then = journey("exports for a course", COURSE);
+
+then("a roster's assignment, number column and code page are chosen in the report", async ({ page }) => {
   await drop(page, { "7.txt": work("Łukasz Nowak", 7), "8.txt": work("Ada", 8), "class.csv": "PK\x03\x04xl/workbook.xml" });
   await page.getByText(/it is a spreadsheet workbook/).waitFor({ timeout: 300_000 });
   const head = "Student,ID,SIS User ID,Section,Quiz (1)\n    Points Possible,,,,20.00\n";
@@ -87,7 +89,9 @@ pageTest("a roster's assignment, number column and code page are chosen in the r
   await eventually.ok(() => page.locator("#hand-in .sheet-body").evaluate((body) => body.scrollWidth <= body.clientWidth));
 });
 
-pageTest("a double click on an export saves one file", COURSE, async ({ page }) => {
+then("a double click on an export saves one file", { alone: true, viewport: { width: 1440, height: 900 } }, async ({ page }) => {
+  await page.keyboard.press("Escape");
+  await page.locator(".grades").waitFor({ state: "detached" });
   await drop(page, { "ada.txt": work("Ada", 1), "class.csv": "First name,ID number\nAda,1\n" });
   /** @type {string[]} */
   const names = [];
@@ -113,7 +117,9 @@ pageTest("without the teacher's course nothing is exported, and hidden weights b
   assert.equal(await page.getByText(/^Check the weights/).count(), 0);
 });
 
-pageTest("a late batch keeps the weights after a reload, and the course of the files that it includes", TEACH, async ({ page }) => {
+const thenInTeach = journey("batches", TEACH);
+
+thenInTeach("a late batch keeps the weights after a reload, and the course of the files that it includes", async ({ page }) => {
   const ofModule = { "ada.txt": work("Ada", 1).replace("end\n", "module 2 networks\nend\n") };
   const tasks = page.getByLabel("Tasks", { exact: true });
   await drop(page, ofModule);
@@ -132,7 +138,9 @@ pageTest("a late batch keeps the weights after a reload, and the course of the f
   assert.ok(await button(page, "Save the gradebook").isEnabled());
 });
 
-pageTest("tasks on interpreted protocols are graded, and the report opens a student's run", TEACH, async ({ page }) => {
+thenInTeach("tasks on interpreted protocols are graded, and the report opens a student's run", { alone: true }, async ({ page }) => {
+  await page.keyboard.press("Escape");
+  await page.locator(".grades").waitFor({ state: "detached" });
   /** @param {string} name */
   const fixture = (name) => readFileSync(new URL(`../system/hand_in/protocol_tasks/${name}`, import.meta.url), "utf8");
   await drop(page, { "ada.txt": fixture("ada.hand-in.txt"), "course.txt": fixture("course/course.txt"), "homework.md": fixture("course/homework.md") });

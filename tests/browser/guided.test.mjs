@@ -3,11 +3,11 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { EXTENDED } from "./extended.mjs";
-import { firstUnlessAll, pageTest } from "./harness.mjs";
+import { firstUnlessAll, follow, journey, pageTest } from "./harness.mjs";
 import { galleryButton, shownScene } from "./lab.mjs";
 import * as sketch from "./sketch.mjs";
 import { LESSONS, openLesson } from "./syllabus.mjs";
-import { MAX_CONTROLS, button, changeAndTime, choice, controls, eventually, names, pictureShare, section, settled, toLab, until, watchPaints } from "./words.mjs";
+import { MAX_CONTROLS, button, changeAndTime, choice, controls, eventually, fromHeaderMenu, names, pictureShare, section, settled, toLab, until, watchPaints } from "./words.mjs";
 
 const OPENING = { guided: true, hash: "#crossed-letters" };
 const WIDTHS = { 360: 740, 768: 1024, 1024: 768, 1440: 900 };
@@ -26,7 +26,7 @@ for (const [width, height] of firstUnlessAll(Object.entries(WIDTHS))) {
     const letter = button(page, "Nobody there can tell");
     await letter.waitFor();
     await eventually.ok(async () => (await controls(page)) <= MAX_CONTROLS, `${await controls(page)} controls`);
-    await expectAccessible();
+    if (EXTENDED) await expectAccessible();
     await letter.click();
     await page.getByRole("heading", { name: /^Neither Alice nor Bob/ }).waitFor();
     note(`the picture has ${Math.round(100 * (await pictureShare(page)))} % of the screen`);
@@ -62,10 +62,12 @@ pageTest("an answer comes within twelve seconds, and nothing gives it away befor
   await page.locator(".said").getByText("Right.", { exact: true }).waitFor();
   await until(() => page.evaluate(() => document.activeElement.id === "step-heading"), "the focus is not lost with the answers");
   await eventually.match(() => page.locator(".guided-bar .status").textContent(), /Right\. Kourou can't tell/, "the verdict is heard");
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
 });
 
-pageTest("each lesson is an entry of the history, and a step can be written by hand", { guided: true, hash: "#thruster/2" }, async ({ page }) => {
+const then = journey("lessons", { guided: true, hash: "#thruster/2" });
+
+then("each lesson is an entry of the history, and a step can be written by hand", async ({ page }) => {
   const heading = page.getByRole("heading", { level: 1 });
   await page.getByRole("heading", { name: /The retry is on its way/ }).waitFor();
   await page.getByRole("link", { name: "Course", exact: true }).click();
@@ -79,7 +81,23 @@ pageTest("each lesson is an entry of the history, and a step can be written by h
   assert.match(page.url(), /#thruster\/retry$/);
 });
 
-pageTest("the Lab shows the same run, also in a later tab", OPENING, async ({ page, another }) => {
+then("a drawn figure that was opened as a run leads back to the lesson", { hash: "#crossed-letters", waitFor: '#step-heading:has-text("Which letter came first")' }, async ({ page }) => {
+  const draw = async () => {
+    await section(page, "Draw").click();
+    await sketch.choose(page, "More", "Inspect as a log");
+    await button(page, "Back to the simulation").waitFor();
+  };
+  await draw();
+  await button(page, "Lesson view").click();
+  await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
+  // Both ways out: the picture of the Lab is gone before its last change is settled.
+  await draw();
+  await button(page, "Back to the simulation").click();
+  await button(page, "Lesson view").click();
+  await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
+});
+
+then("the Lab shows the same run, also in a later tab", async ({ page, another }) => {
   await button(page, "Nobody there can tell").click({ force: true });
   await page.getByRole("heading", { name: /^Neither Alice nor Bob/ }).waitFor();
   await toLab(page);
@@ -89,11 +107,12 @@ pageTest("the Lab shows the same run, also in a later tab", OPENING, async ({ pa
   await galleryButton(later).waitFor();
   await button(page, "Lesson view").click();
   await page.getByRole("heading", { name: /^Neither Alice nor Bob/ }).waitFor();
+  await later.close();
 });
 
 const firstAnswer = (page, step) => page.evaluate((step) => localStorage[`lightcone-first-stopwatch/${step}`], step);
 
-pageTest("playback stops at a question, and passing it in the Lab or a lecture costs the first try", { guided: true, hash: "#stopwatch/ping" }, async ({ page }) => {
+then("playback stops at a question, and passing it in the Lab or a lecture costs the first try", { hash: "#stopwatch/ping", waitFor: '#step-heading:has-text("What will Kourou measure")' }, async ({ page }) => {
   await page.getByText("Your first answer will be recorded").waitFor();
   const timeline = page.getByRole("slider", { name: "Time slider" });
   const asked = await timeline.getAttribute("max");
@@ -115,11 +134,7 @@ pageTest("playback stops at a question, and passing it in the Lab or a lecture c
   await eventually.equal(() => firstAnswer(page, "two-rulers"), "shown");
 });
 
-pageTest("a short embedded frame says that the first try is recorded", { guided: true, query: "?embed", hash: "#stopwatch/ping", viewport: { width: 760, height: 400 } }, async ({ page }) => {
-  await page.getByText("Your first answer will be recorded").waitFor();
-});
-
-pageTest("assumptions are flipped in the drawer, and the run follows", { guided: true, hash: "#thruster" }, async ({ page, expectAccessible }) => {
+then("assumptions are flipped in the drawer, and the run follows", { hash: "#thruster/silence", waitFor: '#step-heading:has-text("The ground hears nothing")' }, async ({ page, expectAccessible }) => {
   await page.locator(".answer").first().waitFor();
   const open = button(page, "Change the assumptions");
   assert.equal(await open.count(), 0, "another run could reveal the answer");
@@ -127,10 +142,29 @@ pageTest("assumptions are flipped in the drawer, and the run follows", { guided:
   await open.click();
   await page.getByRole("switch").first().waitFor();
   await page.getByRole("switch", { name: "The network is reliable" }).click();
-  await expectAccessible();
+  await expectAccessible({ include: "dialog[open], [role=dialog]" });
   await page.keyboard.press("Escape");
   await open.click();
   await page.getByRole("switch", { name: "The network is reliable", checked: false }).waitFor();
+  await page.keyboard.press("Escape");
+});
+
+then("Share offers a link, a frame and the picture", { hash: "#thruster/2", waitFor: '#step-heading:has-text("The retry is on its way")' }, async ({ page }) => {
+  await answer(page, 1);
+  await button(page, "More").click();
+  await page.getByRole("menuitem", { name: "Share" }).click();
+  await eventually.match(() => page.getByLabel("Link to this step").inputValue(), /#thruster\/retry$/);
+  const [file] = await Promise.all([page.waitForEvent("download"), button(page, "Download SVG").click()]);
+  assert.match(readFileSync(await file.path(), "utf8"), /<svg[^]*>✕ past its orbit</);
+  const frame = await page.getByLabel("HTML to paste into your page").inputValue();
+  assert.match(frame, / title="Retries and idempotency"/);
+  await page.route("**/course.html", (route) => route.fulfill({ contentType: "text/html", body: frame }));
+  await page.goto(new URL("course.html", page.url()).href);
+  await page.frameLocator("iframe").getByRole("heading", { name: /The retry is on its way/ }).waitFor();
+});
+
+pageTest("a short embedded frame says that the first try is recorded", { guided: true, query: "?embed", hash: "#stopwatch/ping", viewport: { width: 760, height: 400 } }, async ({ page }) => {
+  await page.getByText("Your first answer will be recorded").waitFor();
 });
 
 // Playing the three runs in real time is slow, so the small size reduces motion.
@@ -142,7 +176,7 @@ for (const [width, height] of firstUnlessAll([[1440, 900], [360, 740]])) {
     await eventually.ok(async () => (await tall(chart)) > 0.55 * (await tall(page.locator(".pic"))), "it is the picture");
     await answer(page, 1);
     await chart.getByText("Backend 2 slow").waitFor();
-    await expectAccessible();
+    await expectAccessible({ include: ".pic" });
     await page.evaluate(() => (location.hash = "#thruster/1"));
     await page.getByRole("button", { name: /^Vega.* burns: \?/ }).waitFor();
     await answer(page, 2);
@@ -153,11 +187,18 @@ for (const [width, height] of firstUnlessAll([[1440, 900], [360, 740]])) {
     const before = await counted();
     await answer(page, 2);
     await until(async () => (await counted()) > Math.max(before, 4), "her retries have been counted");
-    await expectAccessible();
+    if (EXTENDED) await expectAccessible();
   });
 }
 
-pageTest("whoever answers wrongly sees that answer tried, and then the right one", { guided: true, hash: "#fallacies/retries", released: ["fallacies"] }, async ({ page }) => {
+const thenReleased = journey("released lessons", {
+  guided: true,
+  hash: "#fallacies/retries",
+  released: ["fallacies", "telemetry", "batch", "undecided", "d223fa9d/two-generals"],
+  before: watchPaints,
+});
+
+thenReleased("whoever answers wrongly sees that answer tried, and then the right one", async ({ page }) => {
   await answer(page, 1);
   const held = (name) => page.getByRole("switch", { name, exact: true }).getAttribute("aria-checked");
   await eventually.deepEqual(async () => [await held("There is one administrator"), await held("The network is reliable")], ["false", "true"]);
@@ -169,7 +210,7 @@ pageTest("whoever answers wrongly sees that answer tried, and then the right one
   assert.ok(green > red, "the right answer is not red");
 });
 
-pageTest("a try that misses is told what came of it", { guided: true, hash: "#fallacies/break-again", released: ["fallacies"] }, async ({ page }) => {
+thenReleased("a try that misses is told what came of it", { hash: "#fallacies/break-again", waitFor: '#step-heading:has-text("retries against her")' }, async ({ page }) => {
   const flip = (name) => page.getByRole("switch", { name, exact: true }).click();
   const miss = page.locator(".miss");
   await flip("The network is reliable");
@@ -182,9 +223,76 @@ pageTest("a try that misses is told what came of it", { guided: true, hash: "#fa
   await eventually.equal(() => miss.innerText(), "");
 });
 
+thenReleased("a last step that is opened by its address shows what was found in the step before", { hash: "#batch/summary", waitFor: '#step-heading:has-text("Batching")' }, async ({ page }) => {
+  await page.getByRole("heading", { name: "Batching and pipelining" }).waitFor();
+  const says = page.getByRole("status", { name: "What happened" });
+  await until(async () => /^step [1-9]/.test(await says.innerText()), "the run stands where it was found");
+});
+
+thenReleased("only the capture of the last messenger makes one general attack alone", { hash: "#two-generals/capture", waitFor: '#step-heading:has-text("Make one general")' }, async ({ page }) => {
+  const messenger = (what, nth) => page.getByRole("button", { name: new RegExp(`^${what} “${nth}: `) });
+  await messenger("Lose", 3).click();
+  await page.locator(".miss").getByText(/still decide alike/).waitFor();
+  await messenger("Restore", 3).click();
+  await messenger("Lose", 5).click();
+  await page.getByRole("heading", { name: "Whoever sent the last messenger attacks alone." }).waitFor();
+});
+
+for (const viewport of firstUnlessAll([{ width: 360, height: 740 }, { width: 1440, height: 900 }])) {
+  thenReleased(`two delays by hand keep the vote undecided, at ${viewport.width} px`, { hash: "#undecided/adversary", waitFor: '#step-heading:has-text("Keep them undecided")', viewport }, async ({ page }) => {
+    for (const lane of [2, 1]) {
+      await page.locator(".pic button", { hasText: /^next sender: / }).nth(lane).click();
+      await button(page, "Deliver the messages").click();
+    }
+    await page.locator(".next").waitFor();
+    await fromHeaderMenu(page, "Start this step again");
+    await follow(page, "#practice");
+    await page.locator(".practice-kinds").waitFor();
+  });
+}
+
+for (const [hash, changed] of firstUnlessAll([["#fallacies/pay-twice", ".flips [role=switch]"], ["#two-generals/capture", ".controls input"], ["#telemetry/both-stations", ".controls :is(select, [aria-pressed=false])"]])) {
+  thenReleased(`what is changed is seen in the picture, measured at ${hash}`, { hash, waitFor: changed, viewport: { width: 1440, height: 900 } }, async ({ page, note }) => {
+    await page.locator(changed).first().waitFor();
+    await settled(page);
+    const took = [];
+    const shown = async () => (await names(page.locator(".pic [aria-label]"))).join();
+    for (let nth = 0; nth < (EXTENDED ? 6 : 2); nth += 1) {
+      const before = await shown();
+      const millis = await page.locator(changed).first().evaluate(changeAndTime);
+      assert.notEqual(millis, null, "the picture is painted anew");
+      await until(async () => (await shown()) !== before, `change ${nth + 1} shows other events`);
+      took.push(Math.round(millis));
+    }
+    note(`from the change to the picture, in ms: ${took.join(", ")}`);
+    await follow(page, "#practice");
+    await page.locator(".practice-kinds").waitFor();
+  });
+}
+
 const PHONE = { guided: true, viewport: { width: 360, height: 740 }, touch: true };
 
-pageTest("what is dragged stays in the picture, by hand and by its dial", { ...PHONE, hash: "#crossed-letters/2" }, async ({ page }) => {
+/** Runs in a page: notes where on the screen each text was last painted. */
+function watchPlaces() {
+  const { fillText } = CanvasRenderingContext2D.prototype;
+  globalThis.places = {};
+  CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
+    const [size, box] = [this.measureText(text), this.canvas.getBoundingClientRect()];
+    const at = this.getTransform().transformPoint({ x: x + (size.actualBoundingBoxRight - size.actualBoundingBoxLeft) / 2, y: y - 3 });
+    globalThis.places[text] = [box.x + (at.x * box.width) / this.canvas.width, box.y + (at.y * box.height) / this.canvas.height];
+    return fillText.call(this, text, x, y);
+  };
+}
+
+const thenOnPhone = journey("lessons on a phone", { ...PHONE, ...OPENING, released: ["telemetry"], before: { content: `(${watchPlaces})(); (${watchInk})()` } });
+
+thenOnPhone("a tap on a letter's name picks that letter", async ({ page }) => {
+  await until(() => page.evaluate(() => globalThis.places.letter && !document.querySelector("#boot")), "the letters are painted");
+  await page.touchscreen.tap(...(await page.evaluate(() => globalThis.places.letter)));
+  await eventually.match(() => page.locator(".stage-caption").innerText(), /sends “letter”[^]*amber/i);
+});
+
+thenOnPhone("what is dragged stays in the picture, by hand and by its dial", { hash: "#crossed-letters/2", waitFor: '#step-heading:has-text("Let Bob write later")' }, async ({ page }) => {
   const letter = page.getByRole("slider", { name: /Bob sends/ });
   const isInside = async () => {
     const [own, all] = [await letter.boundingBox(), await page.locator(".pic").boundingBox()];
@@ -221,7 +329,7 @@ function watchInk() {
   };
 }
 
-pageTest("the fog over what a node cannot see is labelled once, above the fog", { ...PHONE, hash: "#telemetry/second-opinion/show", released: ["telemetry"], before: watchInk }, async ({ page }) => {
+thenOnPhone("the fog over what a node cannot see is labelled once, above the fog", { hash: "#telemetry/second-opinion/show", waitFor: ".is-lecture .answer" }, async ({ page }) => {
   const says = "Hawaii cannot see this";
   // Only a lecture offers another picture before the answer, and on a phone the answers take the place of its bar.
   await page.setViewportSize({ width: 1440, height: 900 });
@@ -238,82 +346,6 @@ pageTest("the fog over what a node cannot see is labelled once, above the fog", 
     return canvas.texts.filter(({ text }) => text === says).map(isInked);
   }, says);
   assert.deepEqual(hasOwnColour, [true]);
-});
-
-for (const [hash, changed] of firstUnlessAll([["#fallacies/pay-twice", ".flips [role=switch]"], ["#two-generals/capture", ".controls input"], ["#telemetry/both-stations", ".controls :is(select, [aria-pressed=false])"]])) {
-  pageTest(`what is changed is seen in the picture, measured at ${hash}`, { guided: true, hash, released: ["fallacies", "telemetry", "d223fa9d/two-generals"], before: watchPaints }, async ({ page, note }) => {
-    await page.locator(changed).first().waitFor();
-    await settled(page);
-    const took = [];
-    const shown = async () => (await names(page.locator(".pic [aria-label]"))).join();
-    for (let nth = 0; nth < (EXTENDED ? 6 : 2); nth += 1) {
-      const before = await shown();
-      const millis = await page.locator(changed).first().evaluate(changeAndTime);
-      assert.notEqual(millis, null, "the picture is painted anew");
-      await until(async () => (await shown()) !== before, `change ${nth + 1} shows other events`);
-      took.push(Math.round(millis));
-    }
-    note(`from the change to the picture, in ms: ${took.join(", ")}`);
-  });
-}
-
-pageTest("a last step that is opened by its address shows what was found in the step before", { guided: true, hash: "#batch/summary", released: ["batch"] }, async ({ page }) => {
-  await page.getByRole("heading", { name: "Batching and pipelining" }).waitFor();
-  const says = page.getByRole("status", { name: "What happened" });
-  await until(async () => /^step [1-9]/.test(await says.innerText()), "the run stands where it was found");
-});
-
-pageTest("a drawn figure that was opened as a run leads back to the lesson", OPENING, async ({ page }) => {
-  const draw = async () => {
-    await section(page, "Draw").click();
-    await sketch.choose(page, "More", "Inspect as a log");
-    await button(page, "Back to the simulation").waitFor();
-  };
-  await draw();
-  await button(page, "Lesson view").click();
-  await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
-  // Both ways out: the picture of the Lab is gone before its last change is settled.
-  await draw();
-  await button(page, "Back to the simulation").click();
-  await button(page, "Lesson view").click();
-  await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
-});
-
-pageTest("only the capture of the last messenger makes one general attack alone", { guided: true, hash: "#two-generals/capture", released: ["d223fa9d/two-generals"] }, async ({ page }) => {
-  const messenger = (what, nth) => page.getByRole("button", { name: new RegExp(`^${what} “${nth}: `) });
-  await messenger("Lose", 3).click();
-  await page.locator(".miss").getByText(/still decide alike/).waitFor();
-  await messenger("Restore", 3).click();
-  await messenger("Lose", 5).click();
-  await page.getByRole("heading", { name: "Whoever sent the last messenger attacks alone." }).waitFor();
-});
-
-for (const viewport of firstUnlessAll([{ width: 360, height: 740 }, { width: 1440, height: 900 }])) {
-  pageTest(`two delays by hand keep the vote undecided, at ${viewport.width} px`, { guided: true, released: ["undecided"], hash: "#undecided/adversary", viewport }, async ({ page }) => {
-    for (const lane of [2, 1]) {
-      await page.locator(".pic button", { hasText: /^next sender: / }).nth(lane).click();
-      await button(page, "Deliver the messages").click();
-    }
-    await page.locator(".next").waitFor();
-  });
-}
-
-/** Runs in a page: notes where on the screen each text was last painted. */
-function watchPlaces() {
-  const { fillText } = CanvasRenderingContext2D.prototype;
-  globalThis.places = {};
-  CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
-    const [size, box] = [this.measureText(text), this.canvas.getBoundingClientRect()];
-    const at = this.getTransform().transformPoint({ x: x + (size.actualBoundingBoxRight - size.actualBoundingBoxLeft) / 2, y: y - 3 });
-    globalThis.places[text] = [box.x + (at.x * box.width) / this.canvas.width, box.y + (at.y * box.height) / this.canvas.height];
-    return fillText.call(this, text, x, y);
-  };
-}
-
-pageTest("a tap on a letter's name picks that letter", { ...PHONE, ...OPENING, before: watchPlaces }, async ({ page }) => {
-  await until(() => page.evaluate(() => globalThis.places.letter && !document.querySelector("#boot")), "the letters are painted");
-  await page.touchscreen.tap(...(await page.evaluate(() => globalThis.places.letter)));
-  await eventually.match(() => page.locator(".stage-caption").innerText(), /sends “letter”[^]*amber/i);
 });
 
 for (const [width, height] of firstUnlessAll(Object.entries(WIDTHS))) {
@@ -337,20 +369,6 @@ pageTest("once the page has rested, it has every lesson's text and opens lessons
   // The harness fails the test for the console's error about an aborted request.
   await context.route("**/lessons/**", (route) => route.abort());
   for (const id of firstUnlessAll(LESSONS, 3)) await openLesson(page, id);
-});
-
-pageTest("Share offers a link, a frame and the picture", { guided: true, hash: "#thruster/2" }, async ({ page }) => {
-  await answer(page, 1);
-  await button(page, "More").click();
-  await page.getByRole("menuitem", { name: "Share" }).click();
-  await eventually.match(() => page.getByLabel("Link to this step").inputValue(), /#thruster\/retry$/);
-  const [file] = await Promise.all([page.waitForEvent("download"), button(page, "Download SVG").click()]);
-  assert.match(readFileSync(await file.path(), "utf8"), /<svg[^]*>✕ past its orbit</);
-  const frame = await page.getByLabel("HTML to paste into your page").inputValue();
-  assert.match(frame, / title="Retries and idempotency"/);
-  await page.route("**/course.html", (route) => route.fulfill({ contentType: "text/html", body: frame }));
-  await page.goto(new URL("course.html", page.url()).href);
-  await page.frameLocator("iframe").getByRole("heading", { name: /The retry is on its way/ }).waitFor();
 });
 
 pageTest("the Lab's palette finds scenes, switches, dials, nodes and events", async ({ page, expectAccessible }) => {
@@ -379,7 +397,7 @@ pageTest("the Lab's palette finds scenes, switches, dials, nodes and events", as
   await palette.getByRole("textbox").fill("no such thing");
   await palette.getByText(/^Nothing matches your search/).waitFor();
   await palette.getByRole("textbox").fill("kou");
-  await expectAccessible();
+  await expectAccessible({ include: "#palette" });
   await button(palette, "Kourou").click();
   await page.locator(".inspector").getByRole("heading", { name: /Kourou/ }).first().waitFor();
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { EXTENDED } from "./extended.mjs";
-import { pageTest } from "./harness.mjs";
+import { journey, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
 import { eventually, scene } from "./words.mjs";
 
@@ -14,7 +14,7 @@ pageTest("a guide loads on demand from Teach, and its links scroll to their sect
   await eventually.deepEqual(fetched, ["index"]);
   await link.click();
   await page.getByRole("heading", { level: 1, name: "Writing lessons" }).waitFor();
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
 
   await page.locator("article").getByRole("link", { name: "messages to a host page" }).first().click();
   const top = (name) => page.getByRole("heading", { name, exact: true }).evaluate((it) => it.getBoundingClientRect().top);
@@ -30,7 +30,21 @@ pageTest("a guide loads on demand from Teach, and its links scroll to their sect
   await page.locator("article pre", { hasText: "package_name: rawzip" }).waitFor();
 });
 
-pageTest("Help links to the Lab's guide, and the URL of a moved section redirects", async ({ page }) => {
+const then = journey("guides");
+
+then("the Lab lists a scene's identifiers in lesson syntax", async ({ page, expectAccessible }) => {
+  await tab(page, "Setup");
+  await scene(page, "addresses");
+  await page.getByText("Names to use in lesson files").click();
+  const names = page.locator(".names");
+  await eventually.match(() => names.innerText(), /scene: addresses.*Carol C.*send "lookup" at.*addresses\.ttl = 5 s/s);
+  // `access.test.mjs` checks the rest of the Lab.
+  await expectAccessible(EXTENDED ? {} : { include: ".names" });
+  await scene(page, "thruster");
+  await eventually.match(() => names.innerText(), /scene: thruster.*Vega S/s);
+});
+
+then("Help links to the Lab's guide, and the URL of a moved section redirects", { alone: true }, async ({ page }) => {
   const guide = (name) => page.getByRole("heading", { level: 1, name }).waitFor();
   await page.keyboard.press("?");
   await page.getByRole("link", { name: "Guide to the Lab" }).click();
@@ -44,21 +58,9 @@ pageTest("Help links to the Lab's guide, and the URL of a moved section redirect
   await guide("The Lab");
 });
 
-pageTest("a guide lists all pages of the manual, and shows pictures between its sections", { guided: true, hash: "#teach/guide/concepts" }, async ({ page }) => {
+then("a guide lists all pages of the manual, and shows pictures between its sections", { hash: "#teach/guide/concepts", waitFor: 'h1:has-text("Concepts")' }, async ({ page }) => {
   await page.getByText("All pages", { exact: true }).click();
   await page.locator(".guide-pages").getByRole("link", { name: "Instruments" }).click();
   await page.getByRole("heading", { level: 1, name: "Instruments" }).waitFor();
   await eventually.ok(() => page.locator("article h2 ~ .guide-picture").last().evaluate((it) => it.naturalWidth > 0));
-});
-
-pageTest("the Lab lists a scene's identifiers in lesson syntax", async ({ page, expectAccessible }) => {
-  await tab(page, "Setup");
-  await scene(page, "addresses");
-  await page.getByText("Names to use in lesson files").click();
-  const names = page.locator(".names");
-  await eventually.match(() => names.innerText(), /scene: addresses.*Carol C.*send "lookup" at.*addresses\.ttl = 5 s/s);
-  // `access.test.mjs` checks the rest of the Lab.
-  await expectAccessible(EXTENDED ? {} : { include: ".names" });
-  await scene(page, "thruster");
-  await eventually.match(() => names.innerText(), /scene: thruster.*Vega S/s);
 });

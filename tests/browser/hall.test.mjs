@@ -1,6 +1,6 @@
 /*! Tests that content stays visible in lecture mode and in a 760 × 450 iframe, either embedded or in the SCORM launch page.
  *
- * Without `--all`, one lesson per kind of picture is tested. `tests/system/lessons/frames.rs` checks the cards of every step.
+ * Without `--all`, only a sample of lessons is tested. `tests/system/lessons/frames.rs` checks the cards of every step.
  */
 
 import assert from "node:assert/strict";
@@ -14,7 +14,7 @@ import { eventually, settled } from "./waiting.mjs";
 const source = (path) => new URL(`../../${path}`, import.meta.url);
 
 /**
- * The lessons to test. The default two cover lanes with cards, and logs. The full suite adds the core module, the other
+ * The lessons to test. The small size has lanes with cards, and the extended size adds logs. The full suite adds the core module, the other
  * instruments, a chart and a program.
  */
 const LESSONS = ALL ? [...CORE, "audit", "cascade", "chaos-day", "chain"] : ["thruster", "raft"];
@@ -83,7 +83,7 @@ pageTest("lecture mode shows lettered answers before the run and the conclusion 
   await eventually.match(() => page.locator(".ballot > .is-right").innerText(), /It burns again\s+✓/);
   assert.deepEqual(await page.locator(".ballot > li > span").allInnerTexts(), offered, "each answer keeps its letter");
   assert.deepEqual(await page.locator(".guided-stage").boundingBox(), stage);
-  await expectAccessible();
+  await expectAccessible({ include: ".ballot" });
   // Two of these answers are also drawn as rings in the picture.
   await open(page, "crossed-letters/which-first/show", 0);
   await eventually.equal(() => page.locator(".answer").count(), steps("crossed-letters")[0].answers);
@@ -126,8 +126,8 @@ for (const [name, address] of [["an embedded frame", "?embed#thruster"], ["the S
     await frame.locator("#boot").waitFor({ state: "detached" });
     assert.equal(await frame.evaluate(() => innerHeight), 450);
     // Both frames have the same size, and the launch page also has to fit the Course link.
-    for (const lesson of isScorm ? LESSONS : firstUnlessExtended(LESSONS)) {
-      for (const [place, { id, answers, rows }] of steps(lesson).entries()) {
+    for (const lesson of firstUnlessExtended(LESSONS)) {
+      for (const [place, { id, answers, rows }] of (isScorm ? steps(lesson) : firstUnlessExtended(steps(lesson))).entries()) {
         const at = `${lesson}/${id}`;
         const isWhole = async () => {
           await eventually.deepEqual(() => outOfSight(frame, ".step-ways > button, #step-heading, .answer, .tally dd, .stage-caption:not(.is-repeated), .hand button"), [], at);

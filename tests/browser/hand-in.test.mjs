@@ -7,8 +7,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
 import { code } from "./editor.mjs";
+import { EXTENDED } from "./extended.mjs";
 import { answer, openHandIn, restore, saved, savedBackup, savedHandIn } from "./hand-in.mjs";
-import { ALL, CLI, openPage, pageTest } from "./harness.mjs";
+import { ALL, CLI, journey, openPage, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
 import { GAP } from "./solutions.mjs";
 import { button, dialog, eventually, settled, until } from "./words.mjs";
@@ -128,14 +129,6 @@ pageTest("a dropped hand-in is restored after one question, replaces starter cod
   await dialog(page, "Grading report").getByRole("rowheader", { name: "<b>Ada" }).waitFor({ timeout: 300_000 });
 });
 
-pageTest("the two pickers for grading line up", at("#course", { viewport: { width: 1366, height: 657 } }), async ({ page }) => {
-  const pickers = (await openHandIn(page)).locator(".choosers input");
-  await eventually.ok(async () => {
-    const [files, folder] = await Promise.all([0, 1].map((nth) => pickers.nth(nth).boundingBox()));
-    return Math.abs(files.y - folder.y) < 1 && files.x < folder.x;
-  });
-});
-
 /** Returns the profile's local storage entries, excluding settings and sessions. */
 const work = (page) => page.evaluate(() => Object.entries(localStorage).filter(([key]) => !/^lightcone-(session-|theme|form|step-of|restored-)/.test(key)).sort());
 
@@ -221,34 +214,6 @@ pageTest("Next after a wrong answer earns the point even while the run is still 
   await page.getByText(/^Module tasks completed: 1 of/).waitFor();
 });
 
-pageTest("dropped files are graded as on the command line, and leave the teacher's progress alone", at("#course"), async ({ page, expectAccessible, screenshot }) => {
-  const solution = spawnSync(CLI, ["exercise", "lamport", "--solution"], { encoding: "utf8" }).stdout.replaceAll(/^/gm, "| ");
-  const text = (name, lines) => `lightcone-hand-in 1\nname ${name}\nlesson thruster\n${lines}\nend\n`;
-  const files = {
-    "ada.hand-in.txt": text("Ada", `- silence+ answer 3\n- retry+\nprogram lamport\ndraft\n${solution}`),
-    "renamed (1).txt": text("=<b>Eve</b>", "- silence+ answer 1\n- key-window+ run\nprogram lamport solved\npassed\n| fn f() {}"),
-    "cut.hand-in.txt": text("Bob", "- silence+ answer 3").slice(0, -5),
-  };
-  await page.evaluate((files) => {
-    const dataTransfer = new DataTransfer();
-    for (const [name, text] of Object.entries(files)) dataTransfer.items.add(new File([text], name));
-    document.querySelector("main").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
-  }, files);
-  await page.locator(".module-grades").getByText(/^the file is incomplete/).waitFor({ timeout: 300_000 });
-  await page.getByRole("rowheader", { name: "=<b>Eve</b>" }).waitFor();
-  await page.getByText("Lesson points", { exact: true }).click();
-  const rows = dialog(page, "Grading report").locator(".grades tbody tr");
-  await eventually.deepEqual(async () => (await rows.nth(0).locator("td").allInnerTexts()).slice(1), ["1", "1", "1"]);
-  await eventually.equal(() => rows.nth(1).locator("b").innerText(), "=<b>Eve</b>");
-  await rows.nth(1).locator("summary").click();
-  await rows.nth(1).getByText("thruster/key-window: the run does not reach the goal").waitFor();
-  await eventually.match(() => rows.nth(2).innerText(), /cut\.hand-in\.txt\s+the file is incomplete/);
-  await expectAccessible({ include: "#hand-in" });
-  await screenshot("hand-in-grades");
-  assert.equal((await saved(button(page, "Save as CSV"))).text, grade(files));
-  await eventually.deepEqual(() => page.evaluate(() => Object.keys(localStorage).filter((key) => /thruster|lamport/.test(key))), []);
-});
-
 pageTest("the learner sees earned and missing points, and the first answer survives a reload", at("#thruster/silence", NAMED), async ({ page, expectAccessible }) => {
   await answer(page, "Vega did not burn");
   await go(page, "#thruster/summary");
@@ -279,7 +244,48 @@ pageTest("the learner sees earned and missing points, and the first answer survi
 const EARLIER = readFileSync(new URL("../released/data/9f2a4489/whole-course.hand-in.txt", import.meta.url), "utf8");
 const WEEK = { query: "?title=Week+3&lessons=fallacies,batch" };
 
-pageTest("work on earlier editions keeps full marks, and its hand-in is graded against its own course", at("#course", WEEK), async ({ page, another, screenshot }) => {
+const thenInAssignment = journey("an assignment", at("#teach/key/fallacies", WEEK));
+
+thenInAssignment("an assignment has a worksheet but no answer key", async ({ page }) => {
+  await page.getByText("its answer key is not available here.").waitFor();
+  await eventually.equal(() => page.locator(".paper section, a[href^='#teach/key']").count(), 0);
+  await go(page, "#teach");
+  await page.getByRole("link", { name: /^Worksheet: Paxos/ }).waitFor();
+  await eventually.equal(() => page.locator("a[href^='#teach/key']").count(), 0);
+});
+
+thenInAssignment("an assignment asks for the student number before it saves", { hash: "#course", waitFor: "a.tile" }, async ({ page }) => {
+  const sheet = await openHandIn(page);
+  let downloads = 0;
+  page.on("download", () => downloads++);
+  await sheet.getByLabel("Your name").fill("Ada");
+  await button(sheet, "Save the file").dblclick();
+  await sheet.getByText(/^Enter your student number/).waitFor();
+  await sheet.getByLabel("Student number", { exact: true }).fill("1815");
+  await button(sheet, "Save without a number").waitFor({ state: "hidden" });
+  assert.match((await saved(button(sheet, "Save the file"))).text, /\nnumber 1815\n/);
+  assert.equal(downloads, 1);
+  await page.keyboard.press("Escape");
+  await page.locator("#hand-in[open]").waitFor({ state: "detached" });
+});
+
+thenInAssignment("an assignment's and a task's hand-in omit diagrams, and a backup has the work outside the course", { alone: true }, async ({ page }) => {
+  await go(page, "#course");
+  await restore(page, "lightcone-hand-in 4\nname Ada\nnumber 1\nlesson thruster\n- silence+ answer 3\nend\nlightcone-backup 1\nitem figure-1\n| 1\n| draw\n| P [private]\nbackup-end\n");
+  for (const [hash, shown] of [["#course", /^Your points: 0 of/], ["#task-paxos-oslo", /^Faults: 0/]]) {
+    await page.keyboard.press("Escape");
+    await go(page, hash);
+    await page.locator("main").getByText(shown).first().waitFor();
+    const sheet = await openHandIn(page);
+    const { text } = await savedHandIn(sheet);
+    assert.deepEqual([/private/.test(text), /lesson thruster/.test(text)], [false, hash !== "#course"]);
+    assert.match((await savedBackup(sheet)).text, /lesson thruster[^]*P \[private\]/);
+  }
+  await page.keyboard.press("Escape");
+  await page.locator("#hand-in[open]").waitFor({ state: "detached" });
+});
+
+thenInAssignment("work on earlier editions keeps full marks, and its hand-in is graded against its own course", { hash: "#course", waitFor: "a.tile" }, async ({ page, another, screenshot }) => {
   await restore(page, `lightcone-hand-in 1\nname Ada\n${EARLIER.match(/^lesson (fallacies|batch)\n(- .*\n)+/gm).join("")}end\n`);
   await page.keyboard.press("Escape");
   for (const [id, points] of [["fallacies", 6], ["batch", 11]]) {
@@ -317,15 +323,40 @@ pageTest("a wrong answer earns its point only if an earlier release forced that 
   }
 });
 
-pageTest("an assignment has a worksheet but no answer key", at("#teach/key/fallacies", WEEK), async ({ page }) => {
-  await page.getByText("its answer key is not available here.").waitFor();
-  await eventually.equal(() => page.locator(".paper section, a[href^='#teach/key']").count(), 0);
-  await go(page, "#teach");
-  await page.getByRole("link", { name: /^Worksheet: Paxos/ }).waitFor();
-  await eventually.equal(() => page.locator("a[href^='#teach/key']").count(), 0);
+const thenSaving = journey("saving", at("#course"));
+
+thenSaving("a backup needs no name, and restoring another student's file leaves the name and number alone", async ({ page }) => {
+  const sheet = await openHandIn(page);
+  const unnamed = await savedBackup(sheet);
+  assert.equal(unnamed.name, "lightcone.backup.txt");
+  await sheet.getByLabel("Your name").fill("Other Person");
+  for (const text of [unnamed.text, "lightcone-hand-in 4\nname Ada\nnumber 007\nend\n"]) {
+    await page.keyboard.press("Escape");
+    await restore(page, text);
+  }
+  assert.deepEqual(await page.evaluate(() => [localStorage["lightcone-name"], localStorage["lightcone-student-number"] ?? ""]), ["Other Person", ""]);
+  await page.keyboard.press("Escape");
+  await page.locator("#hand-in[open]").waitFor({ state: "detached" });
 });
 
-pageTest("when storage is full, the page offers a backup that contains the learner's name and work", at("#thruster/silence"), async ({ page }) => {
+thenSaving("a double click saves the hand-in once", { hash: "#thruster/silence", waitFor: ".answer" }, async ({ page }) => {
+  const sheet = await openHandIn(page);
+  const names = [];
+  const note = (download) => names.push(download.suggestedFilename());
+  page.on("download", note);
+  await sheet.getByLabel("Your name").fill("Ada");
+  await button(sheet, "Save the file").dblclick();
+  await eventually.ok(() => names.length > 0);
+  // A later download shows that no second copy is still on its way.
+  await sheet.getByLabel("Your name").fill("Bo");
+  await button(sheet, "Save the file").click();
+  await eventually.deepEqual(() => names, ["Ada.hand-in.txt", "Bo.hand-in.txt"]);
+  page.off("download", note);
+  await page.keyboard.press("Escape");
+  await page.locator("#hand-in[open]").waitFor({ state: "detached" });
+});
+
+thenSaving("when storage is full, the page offers a backup that contains the learner's name and work", async ({ page }) => {
   await page.evaluate(() => {
     Storage.prototype.setItem = () => {
       throw new DOMException("full", "QuotaExceededError");
@@ -342,47 +373,81 @@ pageTest("when storage is full, the page offers a backup that contains the learn
   assert.match((await savedBackup(dialog(page, "Hand in"))).text, /\nname Ada\nnumber 1815\n[^]*silence\+ answer 3[^]*written here/);
 });
 
-pageTest("an assignment's and a task's hand-in omit diagrams, and a backup has the work outside the course", at("#course", WEEK), async ({ page }) => {
-  await restore(page, "lightcone-hand-in 4\nname Ada\nnumber 1\nlesson thruster\n- silence+ answer 3\nend\nlightcone-backup 1\nitem figure-1\n| 1\n| draw\n| P [private]\nbackup-end\n");
-  for (const [hash, shown] of [["#course", /^Your points: 0 of/], ["#task-paxos-oslo", /^Faults: 0/]]) {
-    await page.keyboard.press("Escape");
-    await go(page, hash);
-    await page.locator("main").getByText(shown).first().waitFor();
-    const sheet = await openHandIn(page);
-    const { text } = await savedHandIn(sheet);
-    assert.deepEqual([/private/.test(text), /lesson thruster/.test(text)], [false, hash !== "#course"]);
-    assert.match((await savedBackup(sheet)).text, /lesson thruster[^]*P \[private\]/);
-  }
+const thenGrading = journey("grading", at("#course"));
+
+thenGrading("the two pickers for grading line up", { viewport: { width: 1366, height: 657 } }, async ({ page }) => {
+  const pickers = (await openHandIn(page)).locator(".choosers input");
+  await eventually.ok(async () => {
+    const [files, folder] = await Promise.all([0, 1].map((nth) => pickers.nth(nth).boundingBox()));
+    return Math.abs(files.y - folder.y) < 1 && files.x < folder.x;
+  });
+  await page.keyboard.press("Escape");
+  await page.locator("#hand-in[open]").waitFor({ state: "detached" });
 });
 
-pageTest("a backup needs no name, and restoring another student's file leaves the name and number alone", at("#course"), async ({ page }) => {
-  const sheet = await openHandIn(page);
-  const unnamed = await savedBackup(sheet);
-  assert.equal(unnamed.name, "lightcone.backup.txt");
-  await sheet.getByLabel("Your name").fill("Other Person");
-  for (const text of [unnamed.text, "lightcone-hand-in 4\nname Ada\nnumber 007\nend\n"]) {
-    await page.keyboard.press("Escape");
-    await restore(page, text);
-  }
-  assert.deepEqual(await page.evaluate(() => [localStorage["lightcone-name"], localStorage["lightcone-student-number"] ?? ""]), ["Other Person", ""]);
+thenGrading("grading shows a count and can be cancelled", { hash: "#teach", waitFor: ".teach table" }, async ({ page }) => {
+  const { promise: gate, resolve: resume } = Promise.withResolvers();
+  await page.route(/lessons\/vendor\.md/, (route) => gate.then(() => route.continue()));
+  const file = { name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("lightcone-hand-in 3\nname Ada\ncourse C\nedition thruster\nedition vendor\nend\n") };
+  await page.getByLabel("Choose lesson files to check").setInputFiles(file);
+  await page.getByText("Stage 1 of 3: checking lesson 2 of 2…").waitFor();
+  await button(page, "Cancel").click();
+  resume();
+  await page.getByText("Grading was cancelled.").waitFor();
+  await page.getByLabel(/^Choose hand-in files/).setInputFiles(file);
+  await page.getByRole("row", { name: /Ada/ }).waitFor();
+  await page.keyboard.press("Escape");
+  await page.locator("#hand-in[open]").waitFor({ state: "detached" });
 });
 
-pageTest("a double click saves the hand-in once", at("#thruster/silence"), async ({ page }) => {
-  const sheet = await openHandIn(page);
-  const names = [];
-  const note = (download) => names.push(download.suggestedFilename());
-  page.on("download", note);
-  await sheet.getByLabel("Your name").fill("Ada");
-  await button(sheet, "Save the file").dblclick();
-  await eventually.ok(() => names.length > 0);
-  // A later download shows that no second copy is still on its way.
-  await sheet.getByLabel("Your name").fill("Bo");
-  await button(sheet, "Save the file").click();
-  await eventually.deepEqual(() => names, ["Ada.hand-in.txt", "Bo.hand-in.txt"]);
-  page.off("download", note);
+thenGrading("dropped files are graded as on the command line, and leave the teacher's progress alone", { hash: "#course", waitFor: ".module" }, async ({ page, expectAccessible, screenshot }) => {
+  const solution = spawnSync(CLI, ["exercise", "lamport", "--solution"], { encoding: "utf8" }).stdout.replaceAll(/^/gm, "| ");
+  const text = (name, lines) => `lightcone-hand-in 1\nname ${name}\nlesson thruster\n${lines}\nend\n`;
+  const files = {
+    "ada.hand-in.txt": text("Ada", `- silence+ answer 3\n- retry+\nprogram lamport\ndraft\n${solution}`),
+    "renamed (1).txt": text("=<b>Eve</b>", "- silence+ answer 1\n- key-window+ run\nprogram lamport solved\npassed\n| fn f() {}"),
+    "cut.hand-in.txt": text("Bob", "- silence+ answer 3").slice(0, -5),
+  };
+  await page.evaluate((files) => {
+    const dataTransfer = new DataTransfer();
+    for (const [name, text] of Object.entries(files)) dataTransfer.items.add(new File([text], name));
+    document.querySelector("main").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  }, files);
+  await page.locator(".module-grades").getByText(/^the file is incomplete/).waitFor({ timeout: 300_000 });
+  await page.getByRole("rowheader", { name: "=<b>Eve</b>" }).waitFor();
+  await page.getByText("Lesson points", { exact: true }).click();
+  const rows = dialog(page, "Grading report").locator(".grades tbody tr");
+  await eventually.deepEqual(async () => (await rows.nth(0).locator("td").allInnerTexts()).slice(1), ["1", "1", "1"]);
+  await eventually.equal(() => rows.nth(1).locator("b").innerText(), "=<b>Eve</b>");
+  await rows.nth(1).locator("summary").click();
+  await rows.nth(1).getByText("thruster/key-window: the run does not reach the goal").waitFor();
+  await eventually.match(() => rows.nth(2).innerText(), /cut\.hand-in\.txt\s+the file is incomplete/);
+  if (EXTENDED) await expectAccessible({ include: "#hand-in" });
+  await screenshot("hand-in-grades");
+  assert.equal((await saved(button(page, "Save as CSV"))).text, grade(files));
+  await eventually.deepEqual(() => page.evaluate(() => Object.keys(localStorage).filter((key) => /thruster|lamport/.test(key))), []);
+  await page.keyboard.press("Escape");
+  await page.locator("#hand-in[open]").waitFor({ state: "detached" });
 });
 
-pageTest("the report leads with the module, tells three students apart and agrees with the command line", at("#teach"), async ({ page, expectAccessible, screenshot }) => {
+const CLASS = readFileSync(new URL("../../examples/class.zip", import.meta.url));
+
+thenGrading("a zip is graded as on the command line, and one without hand-ins is treated as a log", { hash: "#teach", waitFor: ".teach table" }, async ({ page, expectAccessible }) => {
+  const choose = (name, buffer) => page.getByLabel("Choose lesson files to check").setInputFiles({ name, mimeType: "application/zip", buffer });
+  await choose("class.zip", CLASS);
+  const questions = dialog(page, "Grading report").locator(".answered > summary b");
+  await questions.first().waitFor({ timeout: 300_000 });
+  assert.deepEqual(await questions.allInnerTexts(), ["3 wrong, 1 with no recorded first answer", "1 wrong, 2 right, 1 with no recorded first answer", "2 right"]);
+  await expectAccessible({ include: EXTENDED ? "#hand-in" : ".answered" });
+  assert.equal((await saved(button(page, "Save as CSV"))).text, grade({ "class.zip": CLASS }));
+  await page.keyboard.press("Escape");
+  await choose("logs.zip", Buffer.from("UEsDBBQAAAAIAAAAIVwHoerdBAAAAAIAAAAFAAAAYS50eHRL5AIAUEsBAhQDFAAAAAgAAAAhXAeh6t0EAAAAAgAAAAUAAAAAAAAAAAAAAIABAAAAAGEudHh0UEsFBgAAAAABAAEAMwAAACcAAAAAAA==", "base64"));
+  await page.getByText(/it is an archive \(zip\); unpack it/).waitFor();
+  await page.keyboard.press("Escape");
+});
+
+thenGrading("the report leads with the module, tells three students apart and agrees with the command line", { alone: true }, async ({ page, expectAccessible, screenshot }) => {
+  await go(page, "#teach");
   const zipped = unzipSync(readFileSync(new URL("../../examples/module.zip", import.meta.url)));
   const files = Object.fromEntries(["Ada", "Gus", "Hal"].map((name) => [`${name}.txt`, Buffer.from(zipped[`${name}.hand-in.txt`]).toString()]));
   // Hal submits Ada's rescue from one fault as a rescue from another, and claims a second without evidence.
@@ -420,47 +485,6 @@ pageTest("the report leads with the module, tells three students apart and agree
   assert.ok(await button(page, "Save the import file").isDisabled());
   await page.setViewportSize({ width: 390, height: 664 });
   await eventually.ok(() => page.locator("#hand-in").evaluate((sheet) => sheet.scrollWidth <= sheet.clientWidth));
-});
-
-pageTest("an assignment asks for the student number before it saves", at("#course", WEEK), async ({ page }) => {
-  const sheet = await openHandIn(page);
-  let downloads = 0;
-  page.on("download", () => downloads++);
-  await sheet.getByLabel("Your name").fill("Ada");
-  await button(sheet, "Save the file").dblclick();
-  await sheet.getByText(/^Enter your student number/).waitFor();
-  await sheet.getByLabel("Student number", { exact: true }).fill("1815");
-  await button(sheet, "Save without a number").waitFor({ state: "hidden" });
-  assert.match((await saved(button(sheet, "Save the file"))).text, /\nnumber 1815\n/);
-  assert.equal(downloads, 1);
-});
-
-pageTest("grading shows a count and can be cancelled", at("#teach"), async ({ page }) => {
-  const { promise: gate, resolve: resume } = Promise.withResolvers();
-  await page.route(/lessons\/vendor\.md/, (route) => gate.then(() => route.continue()));
-  const file = { name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("lightcone-hand-in 3\nname Ada\ncourse C\nedition thruster\nedition vendor\nend\n") };
-  await page.getByLabel("Choose lesson files to check").setInputFiles(file);
-  await page.getByText("Stage 1 of 3: checking lesson 2 of 2…").waitFor();
-  await button(page, "Cancel").click();
-  resume();
-  await page.getByText("Grading was cancelled.").waitFor();
-  await page.getByLabel(/^Choose hand-in files/).setInputFiles(file);
-  await page.getByRole("row", { name: /Ada/ }).waitFor();
-});
-
-const CLASS = readFileSync(new URL("../../examples/class.zip", import.meta.url));
-
-pageTest("a zip is graded as on the command line, and one without hand-ins is treated as a log", at("#teach"), async ({ page, expectAccessible }) => {
-  const choose = (name, buffer) => page.getByLabel("Choose lesson files to check").setInputFiles({ name, mimeType: "application/zip", buffer });
-  await choose("class.zip", CLASS);
-  const questions = dialog(page, "Grading report").locator(".answered > summary b");
-  await questions.first().waitFor({ timeout: 300_000 });
-  assert.deepEqual(await questions.allInnerTexts(), ["3 wrong, 1 with no recorded first answer", "1 wrong, 2 right, 1 with no recorded first answer", "2 right"]);
-  await expectAccessible({ include: "#hand-in" });
-  assert.equal((await saved(button(page, "Save as CSV"))).text, grade({ "class.zip": CLASS }));
-  await page.keyboard.press("Escape");
-  await choose("logs.zip", Buffer.from("UEsDBBQAAAAIAAAAIVwHoerdBAAAAAIAAAAFAAAAYS50eHRL5AIAUEsBAhQDFAAAAAgAAAAhXAeh6t0EAAAAAgAAAAUAAAAAAAAAAAAAAIABAAAAAGEudHh0UEsFBgAAAAABAAEAMwAAACcAAAAAAA==", "base64"));
-  await page.getByText(/it is an archive \(zip\); unpack it/).waitFor();
 });
 
 if (ALL) pageTest("a folder is graded, whether it is chosen or dropped", at("#teach"), async ({ page }) => {

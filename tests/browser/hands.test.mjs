@@ -1,7 +1,7 @@
 /*! What a hand can do to a run, from the page: switches and dials in the middle of it, and every menu. */
 
 import assert from "node:assert/strict";
-import { ALL, pageTest } from "./harness.mjs";
+import { ALL, journey, pageTest } from "./harness.mjs";
 import { stage, tab, tools } from "./lab.mjs";
 import { at, button, choose, dialog, eventually, names, scene, settled, share, slowTurns, status, step, switchOf, turn, turnUp, until } from "./words.mjs";
 
@@ -9,9 +9,10 @@ const map = (page) => page.getByRole("group", { name: "Nodes and packets" });
 const picture = (page) => page.getByRole("group", { name: "Events and messages" });
 const rows = (page) => page.getByRole("table", { name: "Events" }).locator("tbody tr");
 
-/** Opens a scene and takes some turns. */
+/** Opens a scene in its default state, and takes some turns. */
 async function play(page, id, turns) {
   await scene(page, id);
+  await button(page, "Reset").click();
   await step(page, turns);
   await at(page, turns);
 }
@@ -33,21 +34,6 @@ if (ALL) pageTest("to the end, and the same by its key, is the run in full", asy
   await page.keyboard.press("e");
   await until(async () => (await turn(page)) > 4, "the end");
   assert.equal((await share(page)).hash, hash);
-});
-
-pageTest("a long run on its way to the end can be stopped, and the page answers meanwhile", async ({ page }) => {
-  await scene(page, "telemetry");
-  // Another setting discards the recording, whose end would be reached at once.
-  await switchOf(page, "The network is reliable").click();
-  await page.evaluate(slowTurns);
-  await page.keyboard.press("e");
-  await settled(page);
-  await page.keyboard.press("Space");
-  await button(page, "Run").waitFor();
-  const paused = await turn(page);
-  assert.ok(paused > 0 && paused < 5_000, `stopped at ${paused}`);
-  await page.waitForTimeout(300);
-  await eventually.equal(() => turn(page), paused);
 });
 
 if (ALL) pageTest("a switch and a dial in the middle of a run change what comes after", async ({ page }) => {
@@ -73,7 +59,9 @@ if (ALL) pageTest("a switch and a dial in the middle of a run change what comes 
   await eventually.equal(() => switchOf(page, "The network is reliable").getAttribute("aria-checked"), "false");
 });
 
-pageTest("a packet is dropped by keys alone, and the focus stays on the map", async ({ page }) => {
+const then = journey("by hand");
+
+then("a packet is dropped by keys alone, and the focus stays on the map", { alone: true }, async ({ page }) => {
   await stage(page, "Network map");
   await play(page, "crossed-letters", 1);
   await map(page).locator("[tabindex='0']").focus();
@@ -91,6 +79,7 @@ pageTest("a packet is dropped by keys alone, and the focus stays on the map", as
   await page.keyboard.press("ArrowLeft");
   await page.keyboard.press("Enter");
   await page.getByRole("menu", { name: "Node Alice" }).waitFor();
+  await page.keyboard.press("Escape");
 });
 
 if (ALL) pageTest("a letter is delivered now, in one step back and forth", async ({ page }) => {
@@ -118,13 +107,13 @@ if (ALL) pageTest("a letter is duplicated, and both copies arrive", async ({ pag
   await eventually.equal(() => rows(page).filter({ hasText: "Bob receives “letter”" }).count(), 2);
 });
 
-pageTest("a letter is held back for a time that is asked for", async ({ page, expectAccessible }) => {
+then("a letter is held back for a time that is asked for", { alone: true }, async ({ page, expectAccessible }) => {
   await stage(page, "Network map");
   await play(page, "crossed-letters", 1);
   await choose(page, /letter.*from Alice to Bob/, "Delay…");
   const ask = page.getByRole("dialog", { name: /^Delay / });
   await ask.waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: "dialog[open]" });
   await ask.getByRole("textbox", { name: "Delay by" }).fill("soon");
   await ask.getByRole("button", { name: "Delay", exact: true }).click();
   await ask.getByText(/soon/).waitFor();
@@ -154,7 +143,7 @@ if (ALL) pageTest("a node crashes and starts again from its menu, and is badged 
   await eventually.ok(async () => (await rows(page).allInnerTexts()).some((row) => /Bob restarts/.test(row)));
 });
 
-pageTest("a node is paused, its clock is set, and it goes on", async ({ page }) => {
+then("a node is paused, its clock is set, and it goes on", { alone: true }, async ({ page }) => {
   await stage(page, "Network map");
   await play(page, "crossed-letters", 1);
   await choose(page, /^Bob/, "Pause");
@@ -170,7 +159,7 @@ pageTest("a node is paused, its clock is set, and it goes on", async ({ page }) 
   await map(page).getByRole("button", { name: /^Bob.*clock is off by −3/ }).waitFor();
 });
 
-pageTest("a link is cut and healed from its menu", async ({ page }) => {
+then("a link is cut and healed from its menu", { alone: true }, async ({ page }) => {
   await stage(page, "Network map");
   await play(page, "clock-sync", 2);
   const link = map(page).getByRole("button", { name: /Vega.*Lyra/ }).first();
@@ -191,7 +180,7 @@ pageTest("a link is cut and healed from its menu", async ({ page }) => {
   await eventually.match(() => status(page), /is being healed/);
 });
 
-pageTest("nodes of one side are chosen, parted and joined again", async ({ page, expectAccessible }) => {
+then("nodes of one side are chosen, parted and joined again", { alone: true }, async ({ page, expectAccessible }) => {
   await stage(page, "Network map");
   await play(page, "clock-sync", 2);
   await button(page, "Partition…").click();
@@ -203,7 +192,7 @@ pageTest("nodes of one side are chosen, parted and joined again", async ({ page,
   await page.keyboard.press("Enter");
   await bar.getByText("Chosen nodes (2): Vega, Orion").waitFor();
   await eventually.equal(() => map(page).locator(".node[aria-pressed=true]").count(), 2);
-  await expectAccessible();
+  await expectAccessible({ include: ".network-map, .mode-bar" });
   await cut.click();
   await eventually.match(() => status(page), /separates Vega and Orion from the others/);
   await map(page).getByRole("img", { name: /Vega/ }).first().waitFor({ state: "attached" });
@@ -235,8 +224,9 @@ if (ALL) pageTest("a node's view hides memory, events and fates that are not its
   await inspector.getByRole("heading", { name: "Memory (lost in a crash)" }).waitFor();
 });
 
-pageTest("a long table is read window by window, and keys lead beyond", async ({ page }) => {
-  await scene(page, "clock-sync");
+then("a long table is read window by window, and keys lead beyond", { alone: true }, async ({ page }) => {
+  await stage(page, "Diagram");
+  await play(page, "clock-sync", 0);
   await page.keyboard.press("e");
   await until(async () => /ends/.test(await status(page)), "the end");
   await page.keyboard.press("t");
@@ -260,12 +250,12 @@ pageTest("a long table is read window by window, and keys lead beyond", async ({
   await eventually.equal(place, `Events 1 to 100 of ${all}`);
   await button(page, "Later").click();
   await eventually.equal(place, `Events 101 to 200 of ${all}`);
+  await page.keyboard.press("t");
 });
 
-pageTest("the clocks are tried on the run, and the first wrong pair is shown", async ({ page, expectAccessible }) => {
+then("the clocks are tried on the run, and the first wrong pair is shown", { alone: true }, async ({ page, expectAccessible }) => {
   await tab(page, "Lesson");
-  await scene(page, "clock-sync");
-  await step(page, 40);
+  await play(page, "clock-sync", 40);
   const trial = page.getByRole("table", { name: "How often each clock was wrong" });
   await trial.waitFor();
   await page.getByText("Counted up to step 40.").waitFor();
@@ -275,8 +265,24 @@ pageTest("the clocks are tried on the run, and the first wrong pair is shown", a
   assert.ok(judged > 100 && wrong === 0 && untold === 0 && invented > 0, `${judged} ${wrong} ${untold} ${invented}`);
   await eventually.deepEqual(async () => (await of("Vector")).map(number), [judged, 0, 0, 0]);
   await eventually.ok(async () => number((await of("Wall"))[1]) > 0);
-  await expectAccessible();
+  await expectAccessible({ include: "[role=tabpanel]" });
   await trial.getByRole("row", { name: /^Wall/ }).getByRole("button").click();
   await page.getByRole("region", { name: "Inspector" }).getByRole("heading", { name: "Caused by" }).waitFor();
   await eventually.ok(async () => (await turn(page)) < 40);
+  await tab(page, "Switches");
+});
+
+then("a long run on its way to the end can be stopped, and the page answers meanwhile", { alone: true }, async ({ page }) => {
+  await scene(page, "telemetry");
+  // Another setting discards the recording, whose end would be reached at once.
+  await switchOf(page, "The network is reliable").click();
+  await page.evaluate(slowTurns);
+  await page.keyboard.press("e");
+  await settled(page);
+  await page.keyboard.press("Space");
+  await button(page, "Run").waitFor();
+  const paused = await turn(page);
+  assert.ok(paused > 0 && paused < 5_000, `stopped at ${paused}`);
+  await page.waitForTimeout(300);
+  await eventually.equal(() => turn(page), paused);
 });

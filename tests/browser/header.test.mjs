@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { EXTENDED } from "./extended.mjs";
-import { BLANK, pageTest } from "./harness.mjs";
+import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
+import { BLANK, journey, pageTest } from "./harness.mjs";
 import { shownScene } from "./lab.mjs";
 import * as sketch from "./sketch.mjs";
 import { button, dialog, eventually, fromExercises, fromHeaderMenu, section } from "./words.mjs";
@@ -55,30 +55,9 @@ const inReach = (page) =>
     return reached.map((entry) => entry.textContent);
   });
 
-// The harness fails a test in which any request is answered with 404.
-pageTest("every route shows the header, including on a phone, and causes no 404", { guided: true, hash: "#challenges" }, async ({ page, screenshot }) => {
-  for (const [hash, shown, current] of ADDRESSES) {
-    await go(page, hash);
-    await page.locator(shown).first().waitFor();
-    await eventually.deepEqual(() => page.locator('.site-header [aria-current="page"]').allTextContents(), [current], hash);
-    for (const [width, count] of [[320, 4], [390, 5], [1440, 6]]) {
-      // All routes share the header, so one is enough for the middle width.
-      if (width === 390 && hash !== "#course" && !EXTENDED) continue;
-      await page.setViewportSize({ width, height: 844 });
-      await eventually.deepEqual(() => inReach(page), SECTIONS.slice(0, count), `${hash} at ${width} px`);
-      await screenshot(`header-${width}${hash.replaceAll(/\W/g, "-")}`);
-    }
-  }
-  await go(page, "#write=lamport");
-  await page.locator("dialog[open] .write").waitFor();
-  await go(page, "#thruster/retry/show");
-  await page.locator(".is-lecture").waitFor();
-  assert.deepEqual(await inReach(page), []);
-  await go(page, "#course/nowhere");
-  await dialog(page, "This link can't be opened").waitFor();
-});
+const then = journey("the header", { guided: true, hash: "#thruster/retry" });
 
-pageTest("the header leads to each section, and Back returns through them", { guided: true, hash: "#thruster/retry" }, async ({ page }) => {
+then("the header leads to each section, and Back returns through them", async ({ page }) => {
   /** @type {[() => Promise<void>, string, string][]} */
   const visits = [
     [() => section(page, "Draw").click(), "#draw", ".sketch"],
@@ -102,11 +81,11 @@ pageTest("the header leads to each section, and Back returns through them", { gu
   }
 });
 
-pageTest("the front page's menu starts with an item", { guided: true, hash: "#home" }, async ({ page }) => {
+then("the front page's menu starts with an item", { hash: "#home", waitFor: "main.play-main" }, async ({ page }) => {
   await eventually.equal(() => page.locator(".site-header > .menu").last().evaluate((menu) => menu.firstElementChild.textContent), "Hand in");
 });
 
-pageTest("Practice opens the Rust exercises and the sandbox", { guided: true, hash: "#home" }, async ({ page }) => {
+then("Practice opens the Rust exercises and the sandbox", { alone: true }, async ({ page }) => {
   await fromExercises(page, "Rust exercises");
   const sheet = dialog(page, "Rust exercises");
   await sheet.getByText("Not written yet.").waitFor();
@@ -114,6 +93,29 @@ pageTest("Practice opens the Rust exercises and the sandbox", { guided: true, ha
   await page.waitForURL(/#practice$/);
   await page.getByRole("link", { name: /^Sandbox/ }).click();
   await page.locator(".guided .sandbox").waitFor();
+});
+
+// The harness fails a test in which any request is answered with 404.
+then("every route shows the header, including on a phone, and causes no 404", { hash: "#challenges", waitFor: ".rung" }, async ({ page, screenshot }) => {
+  for (const [hash, shown, current] of ADDRESSES) {
+    await go(page, hash);
+    await page.locator(shown).first().waitFor();
+    await eventually.deepEqual(() => page.locator('.site-header [aria-current="page"]').allTextContents(), [current], hash);
+    for (const [width, count] of [[320, 4], [390, 5], [1440, 6]]) {
+      // All routes share the header, so one is enough for the middle width.
+      if (width === 390 && hash !== "#course" && !EXTENDED) continue;
+      await page.setViewportSize({ width, height: 844 });
+      await eventually.deepEqual(() => inReach(page), SECTIONS.slice(0, count), `${hash} at ${width} px`);
+      await screenshot(`header-${width}${hash.replaceAll(/\W/g, "-")}`);
+    }
+  }
+  await go(page, "#write=lamport");
+  await page.locator("dialog[open] .write").waitFor();
+  await go(page, "#thruster/retry/show");
+  await page.locator(".is-lecture").waitFor();
+  assert.deepEqual(await inReach(page), []);
+  await go(page, "#course/nowhere");
+  await dialog(page, "This link can't be opened").waitFor();
 });
 
 const LONG = { "top.course": "Lehrveranstaltung", "top.lab": "Laboratorium", "top.draw": "Zeichenfläche", "top.step": "Knobelaufgaben", "top.practice": "Übungsaufgaben" };
@@ -161,7 +163,7 @@ pageTest("a custom course has no link to Teach, and an embedded page has no head
   assert.equal(await embedded.getByRole("banner").count(), 0);
 });
 
-for (const id of ["lab", "practice"]) {
+for (const id of firstUnlessExtended(["lab", "practice"])) {
   pageTest(`an unlisted ${id}.md hosted with the site takes precedence over the #${id} route`, { ...BLANK, guided: true }, async ({ context, another }) => {
     const body = readFileSync(new URL("../../examples/retries.md", import.meta.url));
     await context.route(new RegExp(`lessons/${id}\\.md\\?`), (route) => route.fulfill({ body }));

@@ -1,7 +1,7 @@
 /*! Tests the `history` and `cut` instruments. Dragging changes the view; the point is earned by answering the question. */
 
 import { firstUnlessExtended } from "./extended.mjs";
-import { pageTest } from "./harness.mjs";
+import { journey } from "./harness.mjs";
 import { FINGER, MOUSE, middle } from "./player.mjs";
 import { eventually } from "./waiting.mjs";
 
@@ -12,9 +12,9 @@ async function drag(page, hand, slider, share) {
 }
 
 for (const [width, height, hand] of firstUnlessExtended([[390, 844, FINGER], [1440, 900, MOUSE]])) {
-  const at = (hash) => ({ guided: true, hash, viewport: { width, height }, touch: hand === FINGER });
+  const then = journey("instruments", { guided: true, viewport: { width, height }, touch: hand === FINGER });
 
-  pageTest(`a dragged write contradicts one read or the other, at ${width} px`, at("#promises/find-an-order"), async ({ page, screenshot }) => {
+  then(`a dragged write contradicts one read or the other, at ${width} px`, { hash: "#promises/find-an-order" }, async ({ page, screenshot }) => {
     const history = page.getByRole("group", { name: "History", exact: true });
     const wrong = () => history.getByRole("row", { name: /contradicts the stored value/ }).textContent();
     await eventually.match(wrong, /reads 0/);
@@ -26,7 +26,7 @@ for (const [width, height, hand] of firstUnlessExtended([[390, 844, FINGER], [14
     await screenshot(`history-${width}`);
   });
 
-  pageTest(`dragging a cut makes it consistent and corrects the sum, at ${width} px`, at("#audit/mend-the-cut"), async ({ page, screenshot }) => {
+  then(`dragging a cut makes it consistent and corrects the sum, at ${width} px`, { hash: "#audit/mend-the-cut", waitFor: 'role=group[name="Cut"]' }, async ({ page, screenshot }) => {
     const cut = page.getByRole("group", { name: "Cut", exact: true });
     const sum = () => cut.getByRole("row", { name: /^Sum/ }).textContent();
     await eventually.match(sum, /inconsistent cut330 kg/);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { ALL, pageTest } from "./harness.mjs";
+import { ALL, BLANK, pageTest } from "./harness.mjs";
 import { MOUNT, serve } from "./serve.mjs";
 import { until } from "./words.mjs";
 
@@ -13,7 +13,7 @@ async function example({ page, allow, url, t }) {
   const folder = mkdtempSync(join(tmpdir(), "lightcone-host-"));
   cpSync(new URL("../../examples/frame", import.meta.url), folder, { recursive: true });
   const file = join(folder, "index.html");
-  writeFileSync(file, readFileSync(file, "utf8").replace("http://127.0.0.1:8080/", url));
+  writeFileSync(file, readFileSync(file, "utf8").replace("http://127.0.0.1:8080/", new URL(MOUNT, url).href));
   const server = await serve(folder);
   t.after(() => server.close().then(() => rmSync(folder, { recursive: true })));
   assert.notEqual(server.origin, new URL(url).origin);
@@ -25,7 +25,7 @@ async function example({ page, allow, url, t }) {
   return { at, send, frame: page.frameLocator("iframe"), press: (name) => page.getByRole("button", { name }).click() };
 }
 
-const options = { guided: true, waitFor: null };
+const options = { ...BLANK, guided: true };
 
 pageTest("the example opens a lesson, steps, and sets a switch", options, async (open) => {
   const { at, press, frame, send } = await example(open);
@@ -56,7 +56,7 @@ pageTest("the example opens a lesson, steps, and sets a switch", options, async 
 if (ALL) pageTest("a frame opened with a shared-run link can still open a lesson", options, async (open) => {
   const { at, send, frame } = await example(open);
   const link = readFileSync(new URL("../golden/links.txt", import.meta.url), "utf8").match(/#v2:\S+/)[0];
-  await open.page.locator("iframe").evaluate((frame, src) => (frame.src = src), `${open.url}?embed=1${link}`);
+  await open.page.locator("iframe").evaluate((frame, src) => (frame.src = src), `${new URL(MOUNT, open.url)}?embed=1${link}`);
   await frame.locator(".say > h1").waitFor();
   await send({ open: "thruster/keys" });
   await at("thruster/keys");

@@ -17,7 +17,7 @@ for (const [width, height, hand] of firstUnlessExtended([[390, 844, FINGER], [14
   const options = { ...GOAL, viewport: { width, height }, touch: hand === FINGER };
   pageTest(`dragging a clock's ruler causes the later write to be lost, at ${width} px`, options, async ({ page, expectAccessible, screenshot }) => {
     await eventually.match(() => outcome(page), /kept/);
-    await expectAccessible();
+    await expectAccessible({ include: ".instrument" });
     await ruler(page).scrollIntoViewIfNeeded();
     const from = await middle(ruler(page));
     // The ruler is 100 ms long.

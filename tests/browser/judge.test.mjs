@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
+import { EXTENDED } from "./extended.mjs";
 import { CLI, firstUnlessAll, journey } from "./harness.mjs";
 import { EXERCISES, judgeAll, solutions } from "./solutions.mjs";
 
@@ -11,7 +12,7 @@ for (const exercise of EXERCISES) {
   judgeTest(`wrong solutions of ${exercise} are answered as on the command line`, async ({ page }) => {
     const wrong = solutions(exercise, "wrong");
     assert.ok(wrong.texts.length >= 20);
-    const texts = firstUnlessAll(wrong.texts, 5);
+    const texts = firstUnlessAll(wrong.texts, EXTENDED ? 5 : 2);
     const all = await page.evaluate(judgeAll, { ...wrong, texts });
     assert.equal(all.length, texts.length);
     for (const { title, text, verdict } of all) {

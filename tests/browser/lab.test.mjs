@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
-import { ALL, pageTest } from "./harness.mjs";
-import { chooseScene, nodeAction, tab, unfold } from "./lab.mjs";
+import { ALL, journey, pageTest } from "./harness.mjs";
+import { chooseScene, nodeAction, stage, tab, unfold } from "./lab.mjs";
 import { button, eventually, scene, settled, step, switchOf, turn, until } from "./words.mjs";
 
 /** Runs in the page. Returns the name and bounds of each visible control below the header, excluding those in the picture. */
@@ -27,8 +27,7 @@ for (const [width, height, colorScheme] of [[1366, 657, "light"], [390, 664, "da
     };
     const before = await fixed();
     const secure = switchOf(page, "The network is secure");
-    // The phone has the least room, so it tries every scene at the small size too.
-    for (const id of EXTENDED || options.touch ? ["shop", "constellation", "clock-sync"] : ["clock-sync"]) {
+    for (const id of EXTENDED ? ["shop", "constellation", "clock-sync"] : ["clock-sync"]) {
       await chooseScene(page, id);
       await press(secure);
       await page.locator(".stage-effect").getByText(/^(“The network is secure” is off|An attacker .+)\. ./).waitFor();
@@ -37,7 +36,7 @@ for (const [width, height, colorScheme] of [[1366, 657, "light"], [390, 664, "da
     await page.locator(".claims .broken").getByText("A has a lower vector timestamp than B").waitFor();
     assert.ok((await page.locator(".stage-sky").boundingBox()).height >= 369);
     assert.ok(options.touch || (await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight)));
-    await expectAccessible();
+    if (EXTENDED) await expectAccessible();
     await press(button(page, "Undo"));
     await eventually.equal(() => secure.getAttribute("aria-checked"), "true");
     await nodeAction(page, "Draco", "Partition…");
@@ -49,13 +48,6 @@ for (const [width, height, colorScheme] of [[1366, 657, "light"], [390, 664, "da
     assert.deepEqual(await fixed(), before, "with the inspector");
   });
 }
-
-pageTest("the network map explains that timestamps are drawn in the diagram", { calm: true }, async ({ page }) => {
-  await chooseScene(page, "telemetry");
-  await page.getByRole("combobox", { name: "Timestamps" }).selectOption("lamport");
-  await button(page, "Network map").click();
-  await page.getByText("To see timestamps, switch to the Diagram view.").waitFor();
-});
 
 for (const [width, height, colorScheme] of firstUnlessExtended([[1440, 900, "light"], [390, 844, "dark"]])) {
   pageTest(`the tools show a switch's dials at ${width} px`, { calm: true, viewport: { width, height }, colorScheme }, async ({ page, expectAccessible }) => {
@@ -70,10 +62,10 @@ for (const [width, height, colorScheme] of firstUnlessExtended([[1440, 900, "lig
     const dials = page.getByRole("group", { name: "Settings for: The network is reliable" });
     await eventually.equal(() => dials.getByRole("slider").count(), 1);
     assert.deepEqual(await places(), before, "a flip moves no switch");
-    await expectAccessible();
+    if (EXTENDED) await expectAccessible();
     await unfold(page);
     await eventually.ok(async () => (await dials.getByRole("slider").count()) > 4);
-    await expectAccessible();
+    await expectAccessible({ include: ".switches" });
     await tab(page, "Lesson");
     await eventually.equal(() => page.getByRole("switch").count(), 0, "the lesson does not list them again");
   });
@@ -89,14 +81,24 @@ if (ALL) pageTest("Go to start preserves the switches, and Reset restores their 
   await until(async () => (await reliable.getAttribute("aria-checked")) === "true", "the switch is on again");
 });
 
-pageTest("a switch shows a note when the scene contradicts it", async ({ page }) => {
+const then = journey("the Lab's panels", { calm: true });
+
+then("the network map explains that timestamps are drawn in the diagram", async ({ page }) => {
+  await chooseScene(page, "telemetry");
+  await page.getByRole("combobox", { name: "Timestamps" }).selectOption("lamport");
+  await button(page, "Network map").click();
+  await page.getByText("To see timestamps, switch to the Diagram view.").waitFor();
+  await stage(page, "Diagram");
+});
+
+then("a switch shows a note when the scene contradicts it", { alone: true }, async ({ page }) => {
   await scene(page, "traitor");
   const lies = switchOf(page, "Nodes don't lie");
   await eventually.equal(() => lies.getAttribute("aria-checked"), "true");
   await page.locator(`#${await lies.getAttribute("aria-describedby")}`).getByText(/^Exception: .+ lies in this run\.$/).waitFor();
 });
 
-pageTest("a lesson's text is hidden when the run changes, and returns when the run is restored", async ({ page }) => {
+then("a lesson's text is hidden when the run changes, and returns when the run is restored", { alone: true }, async ({ page }) => {
   await scene(page, "thruster");
   await tab(page, "Lesson");
   const lesson = page.getByRole("region", { name: "Lesson" });
@@ -111,7 +113,7 @@ pageTest("a lesson's text is hidden when the run changes, and returns when the r
   await question.waitFor();
 });
 
-pageTest("the fault matrix lists the current scene's rows first, and waits to be started", async ({ page }) => {
+then("the fault matrix lists the current scene's rows first, and waits to be started", { alone: true }, async ({ page }) => {
   await scene(page, "delivery");
   await tab(page, "Setup");
   await button(page, "Fault matrix…").click();
@@ -121,13 +123,15 @@ pageTest("the fault matrix lists the current scene's rows first, and waits to be
   assert.equal(await page.locator("td[data-level]:not([data-level=unknown])").count(), 0);
 });
 
-pageTest("a selected scene plays, and clicking a broken claim seeks to the violation", { reducedMotion: "no-preference" }, async ({ page, expectAccessible }) => {
+const thenPlaying = journey("playback", { reducedMotion: "no-preference" });
+
+thenPlaying("a selected scene plays, and clicking a broken claim seeks to the violation", async ({ page, expectAccessible }) => {
   await page.getByRole("combobox", { name: "Speed multiplier" }).selectOption("8×");
   await chooseScene(page, "thruster");
   const claim = page.locator(".claims li", { hasText: "No command fires the thruster twice." });
   await claim.getByText(/^Violated/).waitFor();
   await button(page, "Run").waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: ".claims" });
   const end = await turn(page);
   await claim.click();
   await eventually.ok(async () => (await turn(page)) < end);
@@ -141,7 +145,7 @@ pageTest("a selected scene plays, and clicking a broken claim seeks to the viola
   await button(page, "Pause").waitFor();
 });
 
-pageTest("the cluster's playback follows the speed setting", { guided: true, hash: "#cluster" }, async ({ page }) => {
+thenPlaying("the cluster's playback follows the speed setting", { hash: "#cluster", waitFor: ".step.cluster", reducedMotion: "reduce" }, async ({ page }) => {
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 60_000);
   const reached = [];

@@ -3,9 +3,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { code } from "./editor.mjs";
+import { EXTENDED } from "./extended.mjs";
 import { openHandIn, restore, saved } from "./hand-in.mjs";
-import { pageTest } from "./harness.mjs";
-import { button, eventually, fromExercises } from "./words.mjs";
+import { journey, pageTest } from "./harness.mjs";
+import { button, eventually, fromExercises, settled } from "./words.mjs";
 
 const RIGHT = readFileSync(new URL("../challenges/ids/right.txt", import.meta.url), "utf8");
 const UNFINISHED = `${RIGHT}fn unfinished(`;
@@ -13,20 +14,24 @@ const UNFINISHED = `${RIGHT}fn unfinished(`;
 /** @param {import("playwright-core").Page} page */
 const ids = (page) => page.locator(".rung", { hasText: "Unique ids" });
 
-pageTest("a lesson leads to its challenge, and the header to all seven", { guided: true, hash: "#crdts/summary" }, async ({ page, expectAccessible }) => {
+const then = journey("challenges", { guided: true, hash: "#crdts/summary" });
+
+then("a lesson leads to its challenge, and the header to all seven", async ({ page, expectAccessible }) => {
   await page.locator(".to-challenge").getByRole("link", { name: "A replicated counter" }).click();
   await page.getByRole("heading", { name: "Keep one total on three nodes." }).waitFor();
   await fromExercises(page, "Challenges");
   await eventually.equal(() => page.locator(".rung").count(), 7);
   await eventually.equal(() => page.evaluate(() => location.hash), "#challenges");
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await page.setViewportSize({ width: 360, height: 740 });
   await eventually.ok(() => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing reaches out of the window");
   await page.locator(".rung", { hasText: "A replicated counter" }).getByRole("link", { name: "CRDTs" }).click();
   await eventually.match(() => page.evaluate(() => location.hash), /^#crdts\//);
+  await page.locator(".guided-stage:not(.is-stale)").waitFor();
+  await settled(page);
 });
 
-pageTest("the best program and the current draft survive a reload, and a hand-in restores both", { guided: true, hash: "#challenge-ids" }, async ({ page }) => {
+then("the best program and the current draft survive a reload, and a hand-in restores both", { hash: "#challenge-ids", waitFor: ".workload", viewport: { width: 1440, height: 900 } }, async ({ page }) => {
   await page.locator("#step-heading").waitFor();
   await code(page).fill(RIGHT);
   await button(page, "Submit").click();

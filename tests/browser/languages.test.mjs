@@ -137,7 +137,7 @@ const SAME = new Set(["Lightcone", "II", "III", "IV", "SVG", "CSV", "ms", "ns", 
 /** The example search query, which is not translated because its keywords are identifiers. */
 const SEARCH_EXAMPLE = "kind:receive node:G2 label:ack";
 
-pageTest("no untranslated English appears on the main screens", { ...START, before: watchCanvas }, async ({ context, another, problems }) => {
+pageTest("no untranslated English appears on the main screens", { ...START, ...BLANK, before: watchCanvas }, async ({ context, another, problems }) => {
   await put(context, {
     "languages/qps/words.txt": PSEUDO_WORDS,
     "languages/qps/lessons/thruster.md": pseudoLesson(built("lessons/thruster.md")),
@@ -203,7 +203,7 @@ const lines = (catalogue) => [...catalogue.matchAll(/^([^#\n].*?): (.*)$/gm)].ma
 const KINDS = ["thruster", "fallacies", "crossed-letters", "ghost", "raft", "clock-sync", "gossip"];
 
 for (const lesson of process.env.LIGHTCONE_LESSONS?.split(",") ?? (ALL ? KINDS : KINDS.slice(0, 1))) {
-  pageTest(`\`words ${lesson}\` lists every string that the page shows in that lesson`, { ...START, before: watchCanvas }, async ({ context, another }) => {
+  pageTest(`\`words ${lesson}\` lists every string that the page shows in that lesson`, { ...START, ...BLANK, before: watchCanvas }, async ({ context, another }) => {
     // Tag each string with a zero-width character that encodes its index.
     const [all, first] = [lines(built("languages/en/words.txt")), 0xe1000];
     await put(context, { "languages/qps/words.txt": all.map(({ name, text }, nth) => `${name}: ${text}${String.fromCodePoint(first + nth)}`).join("\n") });
@@ -212,8 +212,7 @@ for (const lesson of process.env.LIGHTCONE_LESSONS?.split(",") ?? (ALL ? KINDS :
       await settled(page);
       for (const letter of (await page.evaluate(visibleTexts)).join("")) {
         const line = all[letter.codePointAt(0) - first];
-        // Ignore notices, since opening the test's second tab triggers one.
-        if (line && !line.name.startsWith("notices.")) shown.set(line.text, line.name);
+        if (line) shown.set(line.text, line.name);
       }
     };
     for (const [nth, step] of steps(join(import.meta.dirname, "../.."), lesson).entries()) {

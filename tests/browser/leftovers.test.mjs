@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { code } from "./editor.mjs";
-import { pageTest } from "./harness.mjs";
+import { journey } from "./harness.mjs";
 import { button, eventually, started } from "./words.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -23,7 +23,9 @@ const showsMark = (page) =>
     return Boolean(mark && frame && mark.top >= frame.top - 1 && mark.bottom <= frame.bottom + 1);
   });
 
-pageTest("the sandbox, a lesson step and the cluster show no state from the previous screen", { guided: true, hash: "#sandbox", released: ["d223fa9d/constellation"] }, async ({ page }) => {
+const then = journey("leftovers", { guided: true, calm: true, hash: "#sandbox", released: ["d223fa9d/constellation"], before: countListeners });
+
+then("the sandbox, a lesson step and the cluster show no state from the previous screen", async ({ page }) => {
   const [verdict, table] = [page.getByRole("status", { name: "Result of checking the program" }), page.locator(".events:not(.visually-hidden)")];
   await lists(page, "Client", "Server");
   await code(page).fill(`${await code(page).text()}\nfn (`);
@@ -67,7 +69,7 @@ pageTest("the sandbox, a lesson step and the cluster show no state from the prev
   await eventually.doesNotMatch(() => page.locator(".events").textContent(), /Alice|Bob/);
 });
 
-pageTest("returning to a screen adds no listener to the window, the document or a media query", { guided: true, calm: true, hash: "#course", before: countListeners }, async ({ page }) => {
+then("returning to a screen adds no listener to the window, the document or a media query", { hash: "#course", waitFor: ".module", reducedMotion: "reduce" }, async ({ page }) => {
   const tour = async () => {
     for (const [hash, shown] of [["#home/raft", ".properties"], ["#cluster", ".cluster-controls"], ["#play", ".play-world"], ["#draw", "main.draw"], ["#thruster/retry", "#step-heading"]]) {
       await go(page, hash);

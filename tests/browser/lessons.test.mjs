@@ -1,10 +1,12 @@
 /*! A lesson beside its scene in the Lab: its steps and the dials of the scene. */
 
-import { pageTest } from "./harness.mjs";
+import { journey } from "./harness.mjs";
 import { tab } from "./lab.mjs";
 import { button, eventually, scene, status, until } from "./words.mjs";
 
-pageTest("two dials that are turned one right after the other both count", async ({ page }) => {
+const then = journey("a lesson in the Lab");
+
+then("two dials that are turned one right after the other both count", async ({ page }) => {
   await tab(page, "Setup");
   await scene(page, "delivery");
   const dial = (name) => page.getByRole("combobox", { name, exact: true });
@@ -15,7 +17,7 @@ pageTest("two dials that are turned one right after the other both count", async
   await eventually.deepEqual(async () => [await chosen("Delivery guarantee"), await chosen("Node that crashes")], ["transactions", "the broker"]);
 });
 
-pageTest("clocks are tried unasked where the lesson is about them, and elsewhere when asked", async ({ page }) => {
+then("clocks are tried unasked where the lesson is about them, and elsewhere when asked", { alone: true }, async ({ page }) => {
   await tab(page, "Lesson");
   const card = page.getByRole("heading", { name: "How often each clock was wrong" });
   await scene(page, "heartbeats");

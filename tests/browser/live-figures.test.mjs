@@ -1,7 +1,7 @@
 /*! Tests the chapters' live figures: dragging, playback, the keyboard, touch, print, and that they save nothing. */
 
 import assert from "node:assert/strict";
-import { BLANK, pageTest } from "./harness.mjs";
+import { follow, journey, pageTest } from "./harness.mjs";
 import { button, eventually, settled, stored } from "./words.mjs";
 
 const LAPTOP = { guided: true, viewport: { width: 1366, height: 657 } };
@@ -10,11 +10,19 @@ const PHONE = { guided: true, viewport: { width: 390, height: 664 }, touch: true
 const CLOCK = '#last-write-wins/lost-write "two-clocks.ahead"';
 const GUARDS = '#vendor/both-leave "handles"';
 
-/** Opens a chapter that has one figure for each link target. Returns the page and the figures. */
-async function openChapter({ context, another }, options, targets) {
+/**
+ * Opens a chapter that has one figure for each link target. Returns the page and the figures. A page downloads each chapter once,
+ * so other targets need another `id`.
+ */
+async function openChapter({ context, page }, { viewport }, targets, id = "time") {
   const body = ["# Title", "## Figures {#figures}", ...targets.map((target) => `![Caption](${target})`), "Text. ".repeat(900)].join("\n\n");
-  await context.route("**/chapters/time.md*", (route) => route.fulfill({ body }));
-  const page = await another({ ...options, hash: "#course/time/read", waitFor: '.chapter article[aria-busy="false"]' });
+  await context.route(`**/chapters/${id}.md*`, (route) => route.fulfill({ body }));
+  // Coming from another screen resets the figures and the reader's place.
+  await page.evaluate(() => (location.hash = "#practice"));
+  await page.locator(".practice-kinds").waitFor();
+  await page.setViewportSize(viewport);
+  await follow(page, `#course/${id}/read`);
+  await page.locator('.chapter article[aria-busy="false"]').waitFor();
   return [page, ...(await page.locator("figure").all())];
 }
 
@@ -29,7 +37,9 @@ async function middle(element) {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-pageTest("dragging changes a figure, Reset and print show the still, and nothing is saved or moved", { ...LAPTOP, ...BLANK }, async (open) => {
+const then = journey("live figures", { ...LAPTOP, hash: "#practice" });
+
+then("dragging changes a figure, Reset and print show the still, and nothing is saved or moved", async (open) => {
   const [page, clock, guards] = await openChapter(open, LAPTOP, [CLOCK, GUARDS]);
   await stored(page);
   const height = () => page.evaluate(() => document.documentElement.scrollHeight);
@@ -65,10 +75,10 @@ pageTest("dragging changes a figure, Reset and print show the still, and nothing
   assert.deepEqual([await storage(page), await height(), page.url()], before);
 });
 
-pageTest("figures work by keyboard, and only one plays, while it is in the window", { ...LAPTOP, ...BLANK }, async (open) => {
+then("figures work by keyboard, and only one plays, while it is in the window", { alone: true }, async (open) => {
   const tall = { ...LAPTOP, viewport: { width: 1366, height: 1500 } };
   const targets = [GUARDS, '#ghost/keep-it-out "ghost.remedy: none, tokens-at-writes"', "#crossed-letters/find-concurrent", '#ghost/wakes-up "ghost.unknown"'];
-  const [page, guards, ghost, letters, unknown] = await openChapter(open, tall, targets);
+  const [page, guards, ghost, letters, unknown] = await openChapter(open, tall, targets, "networks");
   assert.deepEqual([await unknown.getByRole("button").allTextContents(), await unknown.getByRole("slider").count()], [["Play", "Reset"], 1]);
 
   await letters.getByRole("application").press("ArrowRight");
@@ -90,7 +100,7 @@ pageTest("figures work by keyboard, and only one plays, while it is in the windo
   for (const figure of [guards, ghost]) assert.notEqual(await time(figure).inputValue(), "100");
 });
 
-pageTest("a double click on Play plays to the end, and a reload keeps the reader's place", { ...LAPTOP, ...BLANK }, async (open) => {
+then("a double click on Play plays to the end, and a reload keeps the reader's place", { alone: true }, async (open) => {
   const [page, , guards] = await openChapter(open, LAPTOP, [CLOCK, GUARDS]);
   await middle(guards);
   await button(guards, "Play").dblclick();
@@ -103,8 +113,8 @@ pageTest("a double click on Play plays to the end, and a reload keeps the reader
   await eventually.equal(top, before);
 });
 
-pageTest("a figure keeps its value after Back, and a link to the chapter resets it", { ...LAPTOP, ...BLANK }, async (open) => {
-  const [page, clock] = await openChapter(open, LAPTOP, [CLOCK]);
+then("a figure keeps its value after Back, and a link to the chapter resets it", { alone: true }, async (open) => {
+  const [page, clock] = await openChapter(open, LAPTOP, [CLOCK, GUARDS]);
   const slider = clock.locator(".figure-control input");
   const initial = await slider.inputValue();
   await slider.press("Home");
@@ -119,17 +129,8 @@ pageTest("a figure keeps its value after Back, and a link to the chapter resets 
   }
 });
 
-pageTest("a reload keeps the reader's place in a browser without the scrollend event", { ...LAPTOP, ...BLANK }, async (open) => {
-  await open.context.addInitScript(() => addEventListener("scrollend", (event) => event.stopImmediatePropagation(), true));
-  const [page] = await openChapter(open, LAPTOP, [CLOCK]);
-  await page.evaluate(() => scrollTo(0, 321));
-  await eventually.match(() => page.evaluate(() => JSON.stringify(history.state)), / 321/);
-  await page.reload();
-  await eventually.equal(() => page.evaluate(() => scrollY), 321);
-});
-
-pageTest("a change replays the run unless motion is reduced, and Reset returns to the first frame", { ...LAPTOP, ...BLANK }, async (open) => {
-  const [page, ghost, guards] = await openChapter(open, LAPTOP, ['#ghost/keep-it-out "ghost.remedy: none, tokens-at-writes; first 5s"', GUARDS]);
+then("a change replays the run unless motion is reduced, and Reset returns to the first frame", { alone: true }, async (open) => {
+  const [page, ghost, guards] = await openChapter(open, LAPTOP, ['#ghost/keep-it-out "ghost.remedy: none, tokens-at-writes; first 5s"', GUARDS], "agreement");
   const state = async () => [await time(ghost).getAttribute("aria-valuetext"), await shown(ghost)];
   assert.deepEqual(await state(), ["5.000 s", [false, true]]);
   await button(ghost, "no fix").click();
@@ -150,8 +151,8 @@ pageTest("a change replays the run unless motion is reduced, and Reset returns t
   await eventually.match(() => guards.getByRole("status").textContent(), /the door is guarded/);
 });
 
-pageTest("a scenario steps through its captions, and its link opens the chosen one in the Lab", { ...LAPTOP, ...BLANK }, async (open) => {
-  const [page, paxos] = await openChapter(open, LAPTOP, ['#home/paxos/scenario=bo-adopts-rome "scenarios: bo-adopts-rome, promises-ignored"']);
+then("a scenario steps through its captions, and its link opens the chosen one in the Lab", { alone: true, reducedMotion: "reduce" }, async (open) => {
+  const [page, paxos] = await openChapter(open, LAPTOP, ['#home/paxos/scenario=bo-adopts-rome "scenarios: bo-adopts-rome, promises-ignored"'], "consensus");
   const narration = () => paxos.locator(".figure-narration").textContent();
   assert.match(await narration(), /Then she crashes/);
   await button(paxos, "Next").click();
@@ -163,7 +164,17 @@ pageTest("a scenario steps through its captions, and its link opens the chosen o
   assert.equal(new URL(page.url()).hash, "#home/paxos/scenario=promises-ignored");
 });
 
-pageTest("a vertical swipe over a figure scrolls the page, and a horizontal one drags its handle", { ...PHONE, ...BLANK }, async (open) => {
+const hideScrollEnd = () => addEventListener("scrollend", (event) => event.stopImmediatePropagation(), true);
+
+pageTest("a reload keeps the reader's place in a browser without the scrollend event", { ...LAPTOP, hash: "#practice", before: hideScrollEnd }, async (open) => {
+  const [page] = await openChapter(open, LAPTOP, [CLOCK]);
+  await page.evaluate(() => scrollTo(0, 321));
+  await eventually.match(() => page.evaluate(() => JSON.stringify(history.state)), / 321/);
+  await page.reload();
+  await eventually.equal(() => page.evaluate(() => scrollY), 321);
+});
+
+pageTest("a vertical swipe over a figure scrolls the page, and a horizontal one drags its handle", { ...PHONE, hash: "#practice" }, async (open) => {
   const [page, clock, letters] = await openChapter(open, PHONE, [CLOCK, "#crossed-letters/which-first"]);
   const session = await open.context.newCDPSession(page);
   const touch = (type, ...touchPoints) => session.send("Input.dispatchTouchEvent", { type, touchPoints });

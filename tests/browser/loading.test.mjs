@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { ALL, DIST, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
@@ -89,7 +90,7 @@ async function freshened(context) {
   return context;
 }
 
-pageTest("a module that the server has not got is told, and comes when asked for again", settings, async ({ context, another }) => {
+pageTest("a module that the server has not got is told, and comes when asked for again", BLANK, async ({ context, another }) => {
   await context.route(MODULE, (route) => route.fulfill({ status: 404, body: "no" }));
   const page = await another({ waitFor: null });
   assert.match(await reason(page), /answers 404 for \/course\/.*\.wasm/);
@@ -164,17 +165,15 @@ if (ALL) pageTest("a script of the workers that does not come ends in a sentence
   assert.ok(asked <= cores + 4, `${asked} requests`);
 });
 
-pageTest("what is shipped asks for nothing in a way that blocks, and carries nothing for debuggers", { fresh: true }, async ({ page }) => {
+test("what is shipped asks for nothing in a way that blocks, and carries nothing for debuggers", () => {
   const files = readdirSync(DIST);
   for (const name of files.filter((name) => name.endsWith(".js"))) {
     assert.doesNotMatch(readFileSync(join(DIST, name), "utf8"), /XMLHttpRequest/, name);
   }
   for (const name of files.filter((name) => name.endsWith(".wasm"))) {
-    const found = await page.evaluate(async (name) => {
-      const module = await WebAssembly.compileStreaming(fetch(name));
-      const sections = ["name", "linking", "producers", "reloc.CODE", "reloc.DATA", ".debug_info", ".debug_line", ".debug_str"];
-      return sections.filter((section) => WebAssembly.Module.customSections(module, section).length > 0);
-    }, name);
+    const module = new WebAssembly.Module(readFileSync(join(DIST, name)));
+    const sections = ["name", "linking", "producers", "reloc.CODE", "reloc.DATA", ".debug_info", ".debug_line", ".debug_str"];
+    const found = sections.filter((section) => WebAssembly.Module.customSections(module, section).length > 0);
     assert.deepEqual(found, [], name);
   }
 });

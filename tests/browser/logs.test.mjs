@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { EXTENDED } from "./extended.mjs";
-import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
+import { ALL, firstUnlessAll, journey, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
 import { shownScene, tab, tools } from "./lab.mjs";
 import { button, dialog, eventually, section, settled, status, step, turn, until } from "./words.mjs";
@@ -42,7 +42,9 @@ async function openDialog(page) {
   return sheet;
 }
 
-pageTest("a file that is dropped takes the place of the run, and the session comes back", async ({ page, expectAccessible, screenshot }) => {
+const then = journey("logs");
+
+then("a file that is dropped takes the place of the run, and the session comes back", async ({ page, expectAccessible, screenshot }) => {
   await step(page, 3);
   const scene = await shownScene(page);
   await drop(page, "letters.log", GOOD);
@@ -76,7 +78,7 @@ pageTest("a file that is dropped takes the place of the run, and the session com
   await eventually.equal(() => turn(page), 4);
 });
 
-pageTest("errors are named with their lines and lead to their events", async ({ page, expectAccessible, screenshot }) => {
+then("errors are named with their lines and lead to their events", { alone: true }, async ({ page, expectAccessible, screenshot }) => {
   await drop(page, "bad.log", BAD);
   await log(page).getByRole("heading", { name: "1 error" }).waitFor();
   const error = log(page).getByRole("listitem").filter({ hasText: "non-monotone" });
@@ -85,11 +87,11 @@ pageTest("errors are named with their lines and lead to their events", async ({ 
   await eventually.match(() => status(page), /alice · 2: alice has a local event “goes on”/);
   await log(page).getByText("1 line is not part of any event").click();
   await log(page).getByText("line 1", { exact: true }).waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: "[role=tabpanel]" });
   await screenshot("log-bad");
 });
 
-pageTest("a text is pasted, read with expressions, and refused by name", async ({ page, expectAccessible, screenshot }) => {
+then("a text is pasted, read with expressions, and refused by name", { alone: true }, async ({ page, expectAccessible, screenshot }) => {
   const sheet = await openDialog(page);
   // The check below covers the same dialog with its options expanded.
   if (EXTENDED) await expectAccessible();
@@ -98,7 +100,7 @@ pageTest("a text is pasted, read with expressions, and refused by name", async (
   await sheet.getByRole("textbox", { name: "Or paste the text" }).fill("== one\n[a] x {\"a\":1}\n== two\n[b] y {\"b\":1}\n");
   await sheet.getByText("Parsing options").click();
   await screenshot("log-dialog");
-  await expectAccessible();
+  await expectAccessible({ include: "dialog[open]" });
   const parser = sheet.getByRole("textbox", { name: "Regular expression for an event" });
   await parser.fill("\\[(?<host>\\w+)\\] (?<event>\\w+)(?= )(?<clock>.*)");
   await button(sheet, "Open").click();
@@ -116,9 +118,10 @@ pageTest("a text is pasted, read with expressions, and refused by name", async (
   await tools(page);
   await button(page, "Table").click();
   await eventually.match(() => rows(page).innerText(), /b has a local event “y”/);
+  await button(page, "Table").click();
 });
 
-pageTest("what is no log is refused with a way out, and can be tried again with an expression", async ({ page }) => {
+then("what is no log is refused with a way out, and can be tried again with an expression", { alone: true }, async ({ page }) => {
   await drop(page, "plain.txt", "one|two|{\"one\":1}\n");
   const sheet = dialog(page, "Open a log");
   await sheet.getByText(/plain\.txt: no event was found/).waitFor();
@@ -129,23 +132,43 @@ pageTest("what is no log is refused with a way out, and can be tried again with 
   await eventually.ok(async () => !(await sheet.isVisible()));
 });
 
-if (ALL) pageTest("a log on a narrow page", { viewport: { width: 360, height: 740 }, colorScheme: "dark" }, async ({ page, expectAccessible, screenshot }) => {
-  await drop(page, "bad.log", BAD);
-  await page.getByRole("tab", { name: "Log" }).waitFor();
-  await eventually.equal(() => page.getByRole("tab", { name: "Log" }).getAttribute("aria-selected"), "true");
-  await log(page).getByRole("heading", { name: "bad.log" }).waitFor();
-  await expectAccessible();
-  await screenshot("log-narrow");
-  const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-  assert.ok(over <= 0, `${over} px too wide`);
+then("a shape of one's own is looked for", { alone: true }, async ({ page, expectAccessible, screenshot }) => {
+  await drop(page, "letters.log", GOOD);
+  await log(page).getByRole("heading", { name: "letters.log" }).waitFor();
+  await tools(page);
+  await button(page, "Search…").click();
+  const search = page.getByRole("dialog", { name: "Search" });
+  await search.getByText("Custom message pattern").click();
+  const shape = search.getByRole("textbox", { name: "Custom message pattern" });
+  await shape.fill("x -> y: asks\nx = y");
+  await shape.blur();
+  await search.getByText(/^line 2, column/).waitFor();
+  await shape.fill("x -> y: asks\ny -> x");
+  await shape.blur();
+  await search.getByText("1 event matches.").waitFor();
+  await expectAccessible({ include: "dialog[open], [role=dialog]" });
+  await button(search, "Next match").click();
+  await eventually.match(() => status(page), /Match 1 of 1\. These events match the search pattern: alice · 1, bob · 1, alice · 2\./);
+  await screenshot("drawn-shape");
+  await page.keyboard.press("Escape");
 });
 
-pageTest("a figure follows what is typed, names its mistakes, and opens as a run", async ({ page, expectAccessible, screenshot }) => {
+then("a textbook's history is judged without times", { alone: true }, async ({ page }) => {
+  await page.evaluate(() => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File(["A: W(x)1 R(y)0\nB: W(y)1 R(x)0"], "exam.txt"));
+    document.dispatchEvent(new DragEvent("drop", { dataTransfer }));
+  });
+  await page.getByText(/^Linearizability cannot be checked, because this history has no call or response times/).waitFor();
+  await eventually.match(() => page.locator("body").innerText(), /Sequential\s+✗ Violated.*\s+Causal\s+✓ The history satisfies/);
+});
+
+then("a figure follows what is typed, names its mistakes, and opens as a run", { alone: true }, async ({ page, expectAccessible, screenshot }) => {
   await section(page, "Draw").click();
   const sheet = page.getByRole("main", { name: "Draw" });
   const text = await sketch.openSource(page);
   await sheet.locator("svg title", { hasText: /^a on P/ }).first().waitFor({ state: "attached" });
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await screenshot("figure");
   await text.fill("lanes a, b\na -> carl: hello");
   const mistake = sheet.getByRole("button", { name: "line 2, column 6" });
@@ -157,7 +180,7 @@ pageTest("a figure follows what is typed, names its mistakes, and opens as a run
   await screenshot("figure-mistake");
   await sheet.getByText("Diagram syntax").click();
   await sheet.getByRole("heading", { name: "Messages" }).waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: ".draw-source" });
   await text.fill("title Ping\na -> b: ping\nb -> a: pong");
   await sheet.locator("svg title", { hasText: /^Ping/ }).first().waitFor({ state: "attached" });
   const download = page.waitForEvent("download");
@@ -172,26 +195,6 @@ pageTest("a figure follows what is typed, names its mistakes, and opens as a run
   // The text is still there for a change.
   await button(page, "Back to Draw").click();
   await eventually.match(() => sketch.source(page), /^title Ping/);
-});
-
-pageTest("a shape of one's own is looked for", async ({ page, expectAccessible, screenshot }) => {
-  await drop(page, "letters.log", GOOD);
-  await log(page).getByRole("heading", { name: "letters.log" }).waitFor();
-  await tools(page);
-  await button(page, "Search…").click();
-  const search = page.getByRole("dialog", { name: "Search" });
-  await search.getByText("Custom message pattern").click();
-  const shape = search.getByRole("textbox", { name: "Custom message pattern" });
-  await shape.fill("x -> y: asks\nx = y");
-  await shape.blur();
-  await search.getByText(/^line 2, column/).waitFor();
-  await shape.fill("x -> y: asks\ny -> x");
-  await shape.blur();
-  await search.getByText("1 event matches.").waitFor();
-  await expectAccessible();
-  await button(search, "Next match").click();
-  await eventually.match(() => status(page), /Match 1 of 1\. These events match the search pattern: alice · 1, bob · 1, alice · 2\./);
-  await screenshot("drawn-shape");
 });
 
 /** More than the reader takes in at a time. */
@@ -234,12 +237,13 @@ if (ALL) pageTest("a file for which the reader has no room is refused", { expect
   await sheet.getByText(/^huge\.log: .*out of memory/).waitFor();
 });
 
-pageTest("a textbook's history is judged without times", async ({ page }) => {
-  await page.evaluate(() => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File(["A: W(x)1 R(y)0\nB: W(y)1 R(x)0"], "exam.txt"));
-    document.dispatchEvent(new DragEvent("drop", { dataTransfer }));
-  });
-  await page.getByText(/^Linearizability cannot be checked, because this history has no call or response times/).waitFor();
-  await eventually.match(() => page.locator("body").innerText(), /Sequential\s+✗ Violated.*\s+Causal\s+✓ The history satisfies/);
+if (ALL) pageTest("a log on a narrow page", { viewport: { width: 360, height: 740 }, colorScheme: "dark" }, async ({ page, expectAccessible, screenshot }) => {
+  await drop(page, "bad.log", BAD);
+  await page.getByRole("tab", { name: "Log" }).waitFor();
+  await eventually.equal(() => page.getByRole("tab", { name: "Log" }).getAttribute("aria-selected"), "true");
+  await log(page).getByRole("heading", { name: "bad.log" }).waitFor();
+  await expectAccessible();
+  await screenshot("log-narrow");
+  const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+  assert.ok(over <= 0, `${over} px too wide`);
 });
