@@ -1,6 +1,6 @@
-/*! Every lesson, played to its end through its own buttons, on a phone and on a laptop. The small size has only the
- * path's lessons on the laptop, and a sample of the others on the phone. The path's lessons must also fit both windows without scrolling,
- * and the module's must fit the phone after every answer.
+/*! Every lesson, played to its end through its own buttons, on a phone and on a laptop. The small size plays only a
+ * sample, each lesson in one window. The path's lessons must also fit both windows without scrolling, and the module's must fit
+ * the phone after every answer.
  *
  * Each goal is solved by hand, with a finger on the phone. What each step's picture holds is checked natively; here nothing
  * of the page may lie on that picture.
@@ -9,21 +9,29 @@
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { lessonsOffPath } from "./extended.mjs";
+import { EXTENDED, sampleOfLessons } from "./extended.mjs";
 import { ALL, pageTest, journey } from "./harness.mjs";
 import { FINGER, MOUSE, isSolved, play, stamp, steps, win } from "./player.mjs";
 import { LAPTOP, PHONE, stepOutOfSight } from "./sight.mjs";
-import { CORE, ENDING, PATH_LESSONS, openLesson } from "./syllabus.mjs";
+import { CORE, ENDING, LESSONS, PATH_LESSONS, openLesson } from "./syllabus.mjs";
 import { MAX_CONTROLS, controls, eventually, pictureShare } from "./words.mjs";
 
 const ROOT = resolve(fileURLToPath(import.meta.url), "../../..");
-const OTHERS = lessonsOffPath();
+const OTHERS = LESSONS.filter((id) => !PATH_LESSONS.includes(id));
+const SAMPLE = sampleOfLessons();
+/** The sampled lessons for the phone. Only those of the path are written to fit it, and every third is left to the laptop. */
+const ON_PHONE = SAMPLE.filter((id) => PATH_LESSONS.includes(id)).filter((_, nth) => nth % 3 < 2);
 /** The windows, each with its lessons. */
-const PASSES = [
-  [{ width: 360, height: 740 }, OTHERS],
-  [PHONE, PATH_LESSONS],
-  [LAPTOP, ALL ? [...PATH_LESSONS, ...OTHERS] : PATH_LESSONS],
-];
+const PASSES = EXTENDED
+  ? [
+      [{ width: 360, height: 740 }, OTHERS],
+      [PHONE, PATH_LESSONS],
+      [LAPTOP, [...PATH_LESSONS, ...OTHERS.filter((id) => ALL || SAMPLE.includes(id))]],
+    ]
+  : [
+      [PHONE, ON_PHONE],
+      [LAPTOP, SAMPLE.filter((id) => !ON_PHONE.includes(id))],
+    ];
 
 /** Points of the picture on which something else lies, or which are out of sight. */
 const covered = (page) =>
@@ -154,7 +162,7 @@ for (const [viewport, lessons] of PASSES) {
         }
         if (place === 0 || (place + 1 === all.length && id === "thruster")) {
           missed.push(...(await moving(page)).map((what) => `${where}: ${what} moves although motion is reduced`));
-          if (ALL || CORE.includes(id)) await expectAccessible();
+          if (ALL || (EXTENDED && CORE.includes(id))) await expectAccessible();
         }
         if (place + 1 === all.length) break;
         await page.locator(step.isGame || (step.isProblem && !step.stamps) ? ".skips" : ".next").click();
