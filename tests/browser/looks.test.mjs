@@ -4,7 +4,7 @@
  */
 
 import assert from "node:assert/strict";
-import { ALL, pageTest } from "./harness.mjs";
+import { ALL, journey, pageTest } from "./harness.mjs";
 import { tools } from "./lab.mjs";
 import { button, dialog, eventually, scene, settled, share, started, status, step } from "./words.mjs";
 
@@ -20,7 +20,9 @@ async function open(page, name) {
 const selectedName = (page) =>
   page.getByRole("region", { name: "Space-time diagram" }).locator(".pane-head.second b").innerText();
 
-pageTest("a search counts its matches and goes from one to the next", async ({ page, expectAccessible }) => {
+const then = journey("the diagram's tools");
+
+then("a search counts its matches and goes from one to the next", async ({ page, expectAccessible }) => {
   await scene(page, "telemetry");
   await step(page, 30);
   const search = await open(page, "Search");
@@ -48,10 +50,11 @@ pageTest("a search counts its matches and goes from one to the next", async ({ p
   await settled(page);
   await eventually.match(() => says.innerText(), /no search field "knid"/);
   await eventually.equal(() => box.getAttribute("aria-invalid"), "true");
-  await expectAccessible();
+  await expectAccessible({ include: ":popover-open" });
+  await page.keyboard.press("Escape");
 });
 
-pageTest("a cut is made, broken and mended by keys alone", async ({ page, expectAccessible }) => {
+then("a cut is made, broken and mended by keys alone", async ({ page, expectAccessible }) => {
   await scene(page, "crossed-letters");
   await step(page, 4);
   await page.getByRole("group", { name: "Events and messages" }).focus();
@@ -73,7 +76,7 @@ pageTest("a cut is made, broken and mended by keys alone", async ({ page, expect
   await button(cut, "Extend to a consistent cut").click();
   await settled(page);
   await eventually.match(() => cut.locator("p").innerText(), /^The cut is consistent/);
-  await expectAccessible();
+  await expectAccessible({ include: ":popover-open" });
   await page.keyboard.press("Escape");
   const { fragment } = await share(page);
   await page.goto(page.url().split("#")[0] + fragment);

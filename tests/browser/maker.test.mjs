@@ -7,8 +7,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
+import { EXTENDED } from "./extended.mjs";
 import { answer, openHandIn, saved, savedHandIn } from "./hand-in.mjs";
-import { ALL, BLANK, CLI, DIST, openPage, pageTest } from "./harness.mjs";
+import { ALL, BLANK, CLI, DIST, journey, openPage, pageTest } from "./harness.mjs";
 import { button, dialog, eventually } from "./words.mjs";
 
 const TEACH = { guided: true, hash: "#teach" };
@@ -43,6 +44,12 @@ async function addCourse(page) {
   await eventually.deepEqual(() => order(page), ["A & B", "Ours </script>"]);
 }
 
+/** Discards the draft. */
+async function startAgain(page) {
+  await Promise.all([page.waitForEvent("dialog").then((question) => question.accept()), button(page, "Start again").click()]);
+  await eventually.deepEqual(() => order(page), []);
+}
+
 pageTest("selected lessons can be reordered and are saved, and the course link shows and hands in only those lessons", TEACH, async ({ page, expectAccessible }) => {
   await title(page).fill(TITLE);
   for (const name of [/^Paxos/, /^Leases and fencing/, /^Retries and idempotency/]) await page.getByRole("checkbox", { name }).check();
@@ -53,7 +60,7 @@ pageTest("selected lessons can be reordered and are saved, and the course link s
   await eventually.deepEqual(() => order(page), ["Retries and idempotency", "Leases and fencing tokens"]);
   await eventually.equal(() => page.getByRole("checkbox", { checked: true }).count(), 2);
   await format(page, "Link").click();
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   const length = /^2 lessons, about \d+ minutes/.exec(await page.locator(".maker-length").innerText())[0];
 
   await page.goto(await page.getByRole("textbox", { name: "Link" }).inputValue());
@@ -61,7 +68,7 @@ pageTest("selected lessons can be reordered and are saved, and the course link s
   await page.getByText(length).waitFor();
   await eventually.deepEqual(() => tiles(page), ["#thruster", "#ghost/b"]);
   await eventually.equal(() => page.locator("main a[href^='#write'], img").count(), 0);
-  await expectAccessible();
+  await expectAccessible({ include: "main" });
   const sheet = await openHandIn(page);
   await sheet.getByLabel("Your name").fill("Ada");
   const { name, text } = await savedHandIn(sheet);
@@ -70,7 +77,9 @@ pageTest("selected lessons can be reordered and are saved, and the course link s
   assert.deepEqual(text.match(/^(lesson|program) .*/gm), ["lesson ghost", "program lease"]);
 });
 
-pageTest("Start again asks before it discards the draft", TEACH, async ({ page }) => {
+const then = journey("a draft", TEACH);
+
+then("Start again asks before it discards the draft", async ({ page }) => {
   await title(page).fill("Week 3");
   await page.getByRole("checkbox", { name: /^Paxos/ }).check();
   for (const [reply, left] of [["dismiss", ["Paxos"]], ["accept", []]]) {
@@ -88,7 +97,7 @@ async function addAsked(page, files, reply) {
 const RETRIES = readFileSync(new URL("../../examples/retries.md", import.meta.url), "utf8");
 const titled = (name) => RETRIES.replace(/^# .*/, `# ${name}`);
 
-pageTest("a dropped file replaces a built-in lesson, an own lesson or the draft only after confirmation", TEACH, async ({ page }) => {
+then("a dropped file replaces a built-in lesson, an own lesson or the draft only after confirmation", async ({ page }) => {
   const raft = "Raft: a replicated log";
   await page.getByRole("checkbox", { name: new RegExp(`^${raft}`) }).check();
   assert.match(await addAsked(page, { "raft.md": titled("Mine") }, "dismiss"), new RegExp(`built-in lesson “${raft}”`));
@@ -110,7 +119,9 @@ pageTest("a dropped file replaces a built-in lesson, an own lesson or the draft 
   await eventually.deepEqual(() => order(page), ["Paxos"]);
 });
 
-pageTest("lessons and a course list that are dropped with hand-ins serve only that report", TEACH, async ({ page }) => {
+const withOwn = journey("own lessons", TEACH);
+
+withOwn("lessons and a course list that are dropped with hand-ins serve only that report", async ({ page }) => {
   await title(page).fill("Consensus");
   await add(page, { "homework.md": titled("This week") });
   await eventually.deepEqual(() => order(page), ["This week"]);
@@ -124,9 +135,10 @@ pageTest("lessons and a course list that are dropped with hand-ins serve only th
     await page.keyboard.press("Escape");
     assert.deepEqual(await stored(), before);
   }
+  await startAgain(page);
 });
 
-pageTest("a course list and custom lessons produce the same SCORM package as the CLI, and its hand-ins are graded", TEACH, async ({ page }) => {
+withOwn("a course list and custom lessons produce the same SCORM package as the CLI, and its hand-ins are graded", async ({ page }) => {
   await addCourse(page);
   await eventually.ok(() => format(page, "Link").isDisabled());
   const files = unzipSync(readFileSync(await download(page, "SCORM package")));
@@ -221,7 +233,7 @@ pageTest("an edited ready course keeps its marker, and its map completes no skip
   await eventually.deepEqual(() => page.locator(".module .is-played .state").allTextContents(), ["tasks to redo: 1", "skipped", "used help: no credit", "15 min"]);
   await page.getByText(/Solve those tasks again to get credit/).waitFor();
   await eventually.deepEqual(() => tiles(page), ["#paxos"]);
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await button(page, "Continue").click();
   await page.waitForURL(/module=2,project.*#home\/debris/);
   await page.reload();

@@ -5,7 +5,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { ALL, BLANK, CLI, DIST, firstUnlessAll, pageTest } from "./harness.mjs";
+import { ALL, BLANK, CLI, DIST, firstUnlessAll, journey, pageTest } from "./harness.mjs";
 import { shownScene, tab, unfold } from "./lab.mjs";
 import { button, eventually, settled, step, switchOf, turn, until } from "./words.mjs";
 
@@ -28,34 +28,6 @@ async function open(page) {
   await cells(page).first().waitFor();
   await page.getByRole("button", { name: /^(Start|Resume)$/ }).click();
 }
-
-pageTest("the matrix fills in workers while the page paints its progress", async ({ page, screenshot, expectAccessible }) => {
-  // The counts that a frame has shown. A count that held up the page would show none between its start and its end.
-  await page.evaluate(() => {
-    globalThis.shown = new Set();
-    const frame = () => {
-      const found = /^([\d,]+) of ([\d,]+) runs/.exec(document.querySelector("#matrix-progress")?.textContent);
-      if (found && found[1] !== "0" && found[1] !== found[2]) globalThis.shown.add(found[1]);
-      requestAnimationFrame(frame);
-    };
-    requestAnimationFrame(frame);
-  });
-  await open(page);
-  const all = await cells(page).count();
-  assert.ok(all >= 240, `${all} cells`);
-  await until(async () => (await filled(page)) === all, "a figure in every cell");
-  const texts = await cells(page).allInnerTexts();
-  assert.ok(texts.every((text) => /^\d+(\.\d)? %$/.test(text)), texts.find((text) => !/^\d+(\.\d)? %$/.test(text)));
-  assert.ok(texts.includes("100 %") && texts.some((text) => text !== "100 %"));
-  const workers = page.workers().length;
-  assert.equal(workers, await page.evaluate(() => Math.min(navigator.hardwareConcurrency, 16)), "all cores are used");
-  await until(() => page.evaluate(() => globalThis.shown.size >= 10), "frames show ten counts on the way");
-  // An estimate needs some time to go by.
-  await until(async () => /of [\d,]+ runs; about \d+ (s|min) remaining/.test(await progress(page)), "an estimate");
-  await screenshot("matrix");
-  await button(page, "Stop").click();
-  await expectAccessible({ include: "dialog[open]" });
-});
 
 const ROWS = firstUnlessAll(["retry", "generals", "replicas", "calls-answered", "keys", "lww", "delivery-least"], 3);
 
@@ -172,7 +144,39 @@ pageTest("a cell tells its claim and opens its smallest failing run, and the ses
   await eventually.equal(() => found.count(), 0, "what was found goes with its run");
 });
 
-pageTest("keys walk through the cells, and pairs are counted on demand", async ({ page }) => {
+const then = journey("the whole matrix");
+
+then("the matrix fills in workers while the page paints its progress", async ({ page, screenshot, expectAccessible }) => {
+  // The counts that a frame has shown. A count that held up the page would show none between its start and its end.
+  await page.evaluate(() => {
+    globalThis.shown = new Set();
+    const frame = () => {
+      const found = /^([\d,]+) of ([\d,]+) runs/.exec(document.querySelector("#matrix-progress")?.textContent);
+      if (found && found[1] !== "0" && found[1] !== found[2]) globalThis.shown.add(found[1]);
+      requestAnimationFrame(frame);
+    };
+    requestAnimationFrame(frame);
+  });
+  await open(page);
+  const all = await cells(page).count();
+  assert.ok(all >= 240, `${all} cells`);
+  await until(async () => (await filled(page)) === all, "a figure in every cell");
+  const texts = await cells(page).allInnerTexts();
+  assert.ok(texts.every((text) => /^\d+(\.\d)? %$/.test(text)), texts.find((text) => !/^\d+(\.\d)? %$/.test(text)));
+  assert.ok(texts.includes("100 %") && texts.some((text) => text !== "100 %"));
+  const workers = page.workers().length;
+  assert.equal(workers, await page.evaluate(() => Math.min(navigator.hardwareConcurrency, 16)), "all cores are used");
+  await until(() => page.evaluate(() => globalThis.shown.size >= 10), "frames show ten counts on the way");
+  // An estimate needs some time to go by.
+  await until(async () => /of [\d,]+ runs; about \d+ (s|min) remaining/.test(await progress(page)), "an estimate");
+  await screenshot("matrix");
+  await button(page, "Stop").click();
+  await expectAccessible({ include: "dialog[open]" });
+  await page.keyboard.press("Escape");
+  await grid(page).waitFor({ state: "detached" });
+});
+
+then("keys walk through the cells, and pairs are counted on demand", async ({ page }) => {
   await open(page);
   await button(page, "Stop").click();
   await cells(page).first().focus();
@@ -192,10 +196,14 @@ pageTest("keys walk through the cells, and pairs are counted on demand", async (
   await eventually.match(() => grid(page).getByRole("columnheader").first().innerText(), /^crashes \+ reliable$/);
   await button(page, "Start").click();
   await until(async () => (await counted(page)) > 0, "pairs are counted");
+  await button(page, "Stop").click();
+  await page.getByRole("combobox", { name: "Assumptions to turn off" }).selectOption({ index: 0 });
+  await page.keyboard.press("Escape");
+  await grid(page).waitFor({ state: "detached" });
 });
 
 for (const [width, colorScheme] of firstUnlessAll([[360, "dark"], [768, "light"], [1440, "dark"]])) {
-  pageTest(`the matrix fits a window of ${width} px`, { viewport: { width, height: 800 }, colorScheme }, async ({ page, screenshot }) => {
+  then(`the matrix fits a window of ${width} px`, { viewport: { width, height: 800 }, colorScheme }, async ({ page, screenshot }) => {
     await open(page);
     await until(async () => (await filled(page)) > 40, "figures");
     await button(page, "Stop").click();
@@ -206,5 +214,7 @@ for (const [width, colorScheme] of firstUnlessAll([[360, "dark"], [768, "light"]
     });
     assert.ok(overflow.every((pixels) => pixels <= 1), `${overflow}`);
     await screenshot(`matrix-${width}-${colorScheme}`);
+    await page.keyboard.press("Escape");
+    await grid(page).waitFor({ state: "detached" });
   });
 }

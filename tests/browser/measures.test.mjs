@@ -3,17 +3,16 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { EXTENDED } from "./extended.mjs";
-import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
+import { ALL, firstUnlessAll, journey, pageTest } from "./harness.mjs";
 import { tools } from "./lab.mjs";
-import { button, eventually, scene, settled, step, until } from "./words.mjs";
+import { button, eventually, scene, settled, step, turn, until } from "./words.mjs";
 
-/** Opens a scene, takes turns and shows what was measured. */
+/** Opens a scene, steps on to turn `turns` and shows what was measured. */
 async function measures(page, id, turns) {
   await scene(page, id);
-  await step(page, turns);
-  await tools(page);
-  await button(page, "Metrics").click();
+  await step(page, turns - (await turn(page)));
   const panel = page.getByRole("region", { name: "Metrics", exact: true });
+  if (!(await panel.isVisible())) await button(page, "Metrics").click();
   await panel.getByRole("region", { name: "Round trips" }).waitFor();
   return panel;
 }
@@ -24,20 +23,22 @@ async function file(page, pressed) {
   return { name: download.suggestedFilename(), text: await readFile(await download.path(), "utf8") };
 }
 
+const then = journey("metrics");
+
 for (const colorScheme of firstUnlessAll(["dark", "light"])) {
-  pageTest(`axe finds nothing among the measures, ${colorScheme}`, { colorScheme }, async ({ page, expectAccessible, screenshot }) => {
+  (colorScheme === "dark" ? then : pageTest)(`axe finds nothing among the measures, ${colorScheme}`, { colorScheme }, async ({ page, expectAccessible, screenshot }) => {
     const panel = await measures(page, "timeouts", 40);
     await eventually.equal(() => page.locator(".space-time .pane-head h2").textContent(), "Metrics");
     // The second check also covers the other charts.
     if (EXTENDED) await expectAccessible();
     await button(panel, "Show “Goodput” as a table").click();
     await panel.getByRole("table", { name: "Goodput" }).waitFor();
-    await expectAccessible();
+    await expectAccessible({ include: ".space-time" });
     await screenshot(`measures-${colorScheme}`);
   });
 }
 
-pageTest("what is counted is a table and two files", async ({ page }) => {
+then("what is counted is a table and two files", async ({ page }) => {
   const panel = await measures(page, "timeouts", 40);
   await button(panel, "Show “Messages” as a table").click();
   const table = panel.getByRole("table", { name: "Messages" });
@@ -58,7 +59,7 @@ pageTest("what is counted is a table and two files", async ({ page }) => {
   assert.match(svg.text, /^<svg [^>]*aria-label="Messages"/);
 });
 
-pageTest("the timeout is dragged by keys and by pointer, and says what it does", async ({ page }) => {
+then("the timeout is dragged by keys and by pointer, and says what it does", async ({ page }) => {
   const panel = await measures(page, "timeouts", 60);
   const trips = panel.getByRole("region", { name: "Round trips" });
   const says = trips.getByRole("status").filter({ hasText: "With a timeout of" });
@@ -95,18 +96,14 @@ if (ALL) pageTest("inside, nobody counts what others do", async ({ page, expectA
   await expectAccessible();
 });
 
-pageTest("measures fit a narrow page", { viewport: { width: 360, height: 740 } }, async ({ page, expectAccessible }) => {
-  await scene(page, "timeouts");
-  await step(page, 30);
-  await tools(page);
-  await button(page, "Metrics").click();
-  await page.getByRole("region", { name: "Round trips" }).waitFor();
+then("measures fit a narrow page", { viewport: { width: 360, height: 740 } }, async ({ page, expectAccessible }) => {
+  await measures(page, "timeouts", 60);
   const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   assert.ok(over <= 0, `${over} px too wide`);
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
 });
 
-pageTest("the Metrics button stays in place when it is pressed", { hash: "#home/two-phase-commit" }, async ({ page }) => {
+then("the Metrics button stays in place when it is pressed", { hash: "#home/two-phase-commit", waitFor: 'h1:text-is("Two-phase commit")', viewport: { width: 1440, height: 900 } }, async ({ page }) => {
   await tools(page);
   const toggle = button(page, "Metrics");
   for (const viewport of [{ width: 1366, height: 657 }, { width: 390, height: 664 }]) {

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { firstUnlessExtended } from "./extended.mjs";
-import { ALL, BLANK, firstUnlessAll, pageTest } from "./harness.mjs";
+import { ALL, firstUnlessAll, follow, journey, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
 import { galleryButton, tab, unfold } from "./lab.mjs";
 import { MOUNT } from "./serve.mjs";
@@ -67,7 +67,9 @@ pageTest("who was never here plays on in a shared game without the Lab", { guide
   await eventually.equal(() => button(opened, "Lesson view").count(), 0);
 });
 
-pageTest("exercises that are opened by link one after the other are found as they were left", async ({ page }) => {
+const then = journey("in the Lab");
+
+then("exercises that are opened by link one after the other are found as they were left", async ({ page }) => {
   const [first, second] = [await linkTo(page, "crossed-letters", 1), await linkTo(page, "thruster", 2)];
   const go = (link) => page.evaluate((link) => (location.hash = link), link);
   await go(first);
@@ -85,7 +87,42 @@ pageTest("exercises that are opened by link one after the other are found as the
   await at(page, 5);
 });
 
-pageTest("workers that do not come are asked for a few times, and it is said", { expectProblems: true }, async ({ page, context }) => {
+then("a script's natural mistakes are said, and change nothing", async ({ page }) => {
+  const seen = await page.evaluate(async () => {
+    const { Lightcone } = await import(new URL("lightcone.js", location.href).href);
+    const run = new Lightcone("crossed-letters", 7);
+    const says = (attempt) => {
+      try {
+        attempt();
+        return "no error";
+      } catch (error) {
+        return error.message;
+      }
+    };
+    run.step(2);
+    return [says(() => run.seek(99_999)), says(() => run.step(-1)), says(() => run.seek(1.5)), says(() => new Lightcone(42)), run.turn, run.svg().slice(0, 4)];
+  });
+  assert.match(seen[0], /\S/);
+  assert.match(seen[1], /-1 is not a number of turns/);
+  assert.match(seen[2], /1\.5 is not a number of turns/);
+  assert.match(seen[3], /id of a scene/);
+  assert.deepEqual(seen.slice(4), [2, "<svg"]);
+});
+
+then("a pasted log outlives its dialog", async ({ page }) => {
+  const open = async () => {
+    await button(page, "Open").click();
+    await page.getByRole("menuitem", { name: "Open a log…" }).click();
+    return page.locator("dialog[open] textarea");
+  };
+  await (await open()).fill("half a log");
+  await page.keyboard.press("Escape");
+  const text = await open();
+  await eventually.equal(() => text.inputValue(), "half a log");
+  await page.keyboard.press("Escape");
+});
+
+then("workers that do not come are asked for a few times, and it is said", { expectProblems: true }, async ({ page, context }) => {
   let asked = 0;
   await context.route(/crew\.js/, (route) => {
     asked += 1;
@@ -101,20 +138,19 @@ pageTest("workers that do not come are asked for a few times, and it is said", {
   assert.ok(asked <= 40, `asked ${asked} times`);
 });
 
-pageTest("a reader that does not come is not blamed on the file", { expectProblems: true }, async ({ page, context }) => {
+const inDraw = journey("in Draw");
+
+inDraw("a reader that does not come is not blamed on the file", { expectProblems: true }, async ({ page, context }) => {
   await context.route(/reader\.js/, (route) => route.fulfill({ status: 404, body: "no" }));
   await section(page, "Draw").click();
   await (await sketch.openSource(page)).fill("a->>b: hello\n{");
   await page.getByText("The log parser could not be loaded").waitFor();
   await eventually.equal(() => page.getByText("out of memory").count(), 0);
+  await context.unroute(/reader\.js/);
 });
 
-pageTest("a figure that was being written is still there after a reload", async ({ page }) => {
-  const open = async () => {
-    await section(page, "Draw").click();
-    return sketch.openSource(page);
-  };
-  await (await open()).fill("a -> b: half a thou");
+inDraw("a figure that was being written is still there after a reload", async ({ page }) => {
+  await page.getByRole("textbox", { name: "Source text of the diagram" }).fill("a -> b: half a thou");
   await page.reload();
   await started(page);
   await sketch.openSource(page);
@@ -140,28 +176,6 @@ if (ALL) pageTest("dials at their ends do not freeze the page", async ({ page })
   await button(page, "Run").waitFor();
   const [turns, frames] = [await turn(page), await page.evaluate(() => globalThis.frameCount)];
   assert.ok(turns > 0 && turns <= frames, `a frame follows each slow turn: ${turns} turns in ${frames} frames`);
-});
-
-pageTest("a script's natural mistakes are said, and change nothing", async ({ page }) => {
-  const seen = await page.evaluate(async () => {
-    const { Lightcone } = await import(new URL("lightcone.js", location.href).href);
-    const run = new Lightcone("crossed-letters", 7);
-    const says = (attempt) => {
-      try {
-        attempt();
-        return "no error";
-      } catch (error) {
-        return error.message;
-      }
-    };
-    run.step(2);
-    return [says(() => run.seek(99_999)), says(() => run.step(-1)), says(() => run.seek(1.5)), says(() => new Lightcone(42)), run.turn, run.svg().slice(0, 4)];
-  });
-  assert.match(seen[0], /\S/);
-  assert.match(seen[1], /-1 is not a number of turns/);
-  assert.match(seen[2], /1\.5 is not a number of turns/);
-  assert.match(seen[3], /id of a scene/);
-  assert.deepEqual(seen.slice(4), [2, "<svg"]);
 });
 
 // A laptop at 400 percent, a small phone, a frame of a course page, and a laptop at 200 percent.
@@ -194,19 +208,9 @@ for (const [nth, [width, height]] of firstUnlessExtended([[360, 225], [320, 480]
   }
 }
 
-pageTest("a judge that does not come is told as such, and can be asked for again", { ...BLANK, guided: true, expectProblems: true }, async ({ context, another }) => {
-  await context.route(/judge\.js/, (route) => route.fulfill({ status: 404, body: "no" }));
-  const page = await another({ hash: "#clock-sync/6" });
-  await button(page, "Open the Rust exercise").click();
-  await page.getByText("The exercises could not be downloaded").waitFor();
-  await context.unroute(/judge\.js/);
-  await button(page, "Try again").click();
-  await page.getByText("Not written yet.").waitFor();
-});
+const inLesson = journey("in a lesson", { guided: true, hash: "#thruster/1", waitFor: "#step-heading", expectProblems: true });
 
-pageTest("a lesson that was asked for offline comes with the network", { ...BLANK, guided: true, expectProblems: true }, async ({ context, another }) => {
-  const page = await another({ hash: "#thruster/1" });
-  await page.locator("#step-heading").waitFor();
+inLesson("a lesson that was asked for offline comes with the network", async ({ page, context }) => {
   await context.setOffline(true);
   await page.evaluate(() => (location.hash = "#ghost"));
   await page.getByText(/could not be loaded/).waitFor();
@@ -214,14 +218,12 @@ pageTest("a lesson that was asked for offline comes with the network", { ...BLAN
   await page.getByRole("heading", { name: /^Kourou wakes up/ }).waitFor();
 });
 
-pageTest("a pasted log outlives its dialog", async ({ page }) => {
-  const open = async () => {
-    await button(page, "Open").click();
-    await page.getByRole("menuitem", { name: "Open a log…" }).click();
-    return page.locator("dialog[open] textarea");
-  };
-  await (await open()).fill("half a log");
-  await page.keyboard.press("Escape");
-  const text = await open();
-  await eventually.equal(() => text.inputValue(), "half a log");
+inLesson("a judge that does not come is told as such, and can be asked for again", async ({ page, context }) => {
+  await context.route(/judge\.js/, (route) => route.fulfill({ status: 404, body: "no" }));
+  await follow(page, "#clock-sync/6");
+  await button(page, "Open the Rust exercise").click();
+  await page.getByText("The exercises could not be downloaded").waitFor();
+  await context.unroute(/judge\.js/);
+  await button(page, "Try again").click();
+  await page.getByText("Not written yet.").waitFor();
 });

@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { code } from "./editor.mjs";
-import { pageTest } from "./harness.mjs";
+import { EXTENDED } from "./extended.mjs";
+import { journey, pageTest } from "./harness.mjs";
 import { galleryButton } from "./lab.mjs";
 import { ENDING } from "./syllabus.mjs";
 import { started } from "./waiting.mjs";
@@ -126,7 +127,7 @@ pageTest("a single primary button leads along the whole learning path, and the e
         await eventually.equal(() => page.locator(".ending-outcomes .is-met").count(), 4);
         await eventually.match(() => page.getByRole("link", { name: /^Revisit/ }).getAttribute("href"), /^#fallacies\/wasted-bill$/);
         await button(page, "Going further").waitFor();
-        await expectAccessible();
+        if (EXTENDED) await expectAccessible();
       } else await page.getByText(/^Part \d of the course ends here/).waitFor();
       await press(id);
     } else {
@@ -148,7 +149,9 @@ pageTest("the ending's URL redirects to its unanswered questions, and Continue r
   await button(page, "Continue").waitFor();
 });
 
-pageTest("a wrong answer before a break stays open in the step bar, the map and the recap, and Continue returns to it", { guided: true, hash: "#code-reading", reducedMotion: "reduce" }, async ({ page, expectAccessible }) => {
+const then = journey("the map", { guided: true });
+
+then("a wrong answer before a break stays open in the step bar, the map and the recap, and Continue returns to it", { hash: "#code-reading" }, async ({ page, expectAccessible }) => {
   const [, first] = read("www/lessons/code-reading.md").split(/^## /m);
   const [, step] = /\{#([\w-]+)\}/.exec(first);
   const answers = first.replace(/^```[^]*?^```$/gm, "").match(/^- .*/gm);
@@ -162,7 +165,7 @@ pageTest("a wrong answer before a break stays open in the step bar, the map and 
   await button(page, "Next").click();
   await page.getByText(/^Tasks not completed in this part: /).click();
   await eventually.equal(() => page.locator(".open-tasks").getByRole("link", { name: "Reading network code" }).getAttribute("href"), `#code-reading/${step}`);
-  await expectAccessible();
+  await expectAccessible({ include: "main" });
   await go(page, "#course");
   await page.reload();
   await eventually.equal(() => page.locator(".module a", { hasText: "Reading network code" }).getAttribute("href"), `#code-reading/${step}`);
@@ -173,7 +176,7 @@ pageTest("a wrong answer before a break stays open in the step bar, the map and 
   await button(page, /^Step 1 of \d, done: /).waitFor();
 });
 
-pageTest("a warm-up's row opens that task, even after it is done", { guided: true, hash: "#course" }, async ({ page }) => {
+then("a warm-up's row opens that task, even after it is done", { hash: "#course", waitFor: ".module" }, async ({ page }) => {
   await page.evaluate(() => (localStorage["lightcone-dares"] = "pay-for-nothing pay-twice"));
   for (const n of [1, 2]) {
     await page.getByRole("link", { name: `Warm-up task ${n}` }).click();

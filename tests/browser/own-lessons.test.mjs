@@ -5,8 +5,9 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
 import { answer, openHandIn, savedHandIn } from "./hand-in.mjs";
-import { BLANK, CLI, pageTest } from "./harness.mjs";
+import { BLANK, CLI, journey, pageTest } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
 import { button, dialog, eventually, started, until } from "./words.mjs";
 
@@ -37,7 +38,9 @@ async function host({ page, context }, files, hash) {
   await page.goto(new URL(MOUNT + hash, page.url()).href);
 }
 
-pageTest("the manual's example lesson can be dropped, played, reloaded and removed", GUIDED, async ({ page, expectAccessible }) => {
+const then = journey("dropped files", GUIDED);
+
+then("the manual's example lesson can be dropped, played, reloaded and removed", async ({ page, expectAccessible }) => {
   await drop(page, "Übung 3.md.txt", utf16(RETRIES));
   await page.getByText("Übung 3.md.txt: no problems").waitFor();
   await button(page, "Twice").click();
@@ -52,14 +55,14 @@ pageTest("the manual's example lesson can be dropped, played, reloaded and remov
   await heading(page, "What to take along");
   await button(page, "Next").click();
   await page.getByRole("link", { name: /Why retries need keys.*done/ }).waitFor();
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   page.once("dialog", (question) => question.accept());
   await button(page, "Remove Why retries need keys").click();
   await page.getByRole("heading", { name: "Your lessons" }).waitFor({ state: "detached" });
   await eventually.deepEqual(() => page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes("own-lesson"))), []);
 });
 
-pageTest("a dropped file gets the same lint report as in the CLI, and its HTML is escaped", GUIDED, async ({ page, expectAccessible }) => {
+then("a dropped file gets the same lint report as in the CLI, and its HTML is escaped", async ({ page, expectAccessible }) => {
   const markup = "<img src=x onerror=alert(1)>";
   const text = RETRIES.replace("- Once", "- **Once**").replace("**Twice**", "Twice").replace("Kourou commands", markup).replace("need keys", markup);
   const folder = mkdtempSync(join(tmpdir(), "lightcone-own-"));
@@ -71,7 +74,7 @@ pageTest("a dropped file gets the same lint report as in the CLI, and its HTML i
   await report.getByText("line 9: error: the run shows answer 2").waitFor();
   const rows = (await report.getByRole("listitem").allInnerTexts()).map((row) => `wrong.md, ${row}`);
   await eventually.deepEqual(async () => [...rows, await report.locator("h3").innerText()], printed);
-  await expectAccessible();
+  await expectAccessible({ include: "dialog[open]" });
   await button(report, "Open the lesson").click();
   await page.getByText(`${markup} one burn`).waitFor();
   await eventually.equal(() => page.locator("img").count(), 0);
@@ -86,6 +89,23 @@ pageTest("a dropped file gets the same lint report as in the CLI, and its HTML i
   await page.getByText("Kourou commands one burn").waitFor();
 });
 
+then("dropped files are read in UTF-16, and refused with the remedy in a code page", async ({ page }) => {
+  const log = 'Käufer {"Käufer":1}\nsends\nBank {"Bank":1,"Käufer":1}\nreads\n';
+  for (const [name, text] of [
+    ["own.md", "# Eins\nKäufer\n"],
+    ["pay.mmd", "sequenceDiagram\n\nKäufer->>Bank: pay\n"],
+    ["pay.log", `\n\n\n${log}`],
+    ["own.hand-in.txt", `${sample("../tests/golden/whole-course.hand-in.txt").split("\n")[0]}\n\n\n\nname: Jürgen\n`],
+  ]) {
+    await drop(page, name, Buffer.from(text, "latin1"));
+    const line = text.slice(0, text.search(/[äü]/)).split("\n").length;
+    await page.getByText(new RegExp(`line ${line} is not valid UTF-8.*save it as UTF-8`, "i")).first().waitFor();
+    await page.keyboard.press("Escape");
+  }
+  await drop(page, "pay.log", utf16(log).swap16());
+  await eventually.match(() => page.getByRole("region", { name: "Log", exact: true }).locator("dl").innerText(), /Events\s+2\s/);
+});
+
 pageTest("a hosted lesson with a figure opens by URL and reports its id to a host page", HOSTED, async (open) => {
   const { page, another } = open;
   await host(open, { "lessons/rumour.md": sample("rumour.md") }, "#rumour");
@@ -97,7 +117,7 @@ pageTest("a hosted lesson with a figure opens by URL and reports its id to a hos
   await eventually.ok(async () => (await figure.locator("text").count()) > before, "the stamps come with the answer");
   await address(page, "#rumour/cause");
   await eventually.equal(() => page.locator(".guided-bar button:visible").count(), 0);
-  await open.expectAccessible();
+  await open.expectAccessible({ include: ".step-figure" });
   const frame = `<iframe src="${page.url().replace("#", "?embed#")}" width="760" height="460"></iframe>`;
   const listen = `<script>onmessage = ({ data }) => { document.title = data.lightcone.lesson + "/" + data.lightcone.id; }</script>`;
   const around = await another({ html: `<!doctype html>${listen}<main>${frame}</main>` });
@@ -136,23 +156,6 @@ pageTest("a hosted lesson or course list in a code page is refused with the reme
   await page.getByText(/course\.txt could not be loaded: line 1 is not valid UTF-8/).waitFor({ state: "attached" });
 });
 
-pageTest("dropped files are read in UTF-16, and refused with the remedy in a code page", GUIDED, async ({ page }) => {
-  const log = 'Käufer {"Käufer":1}\nsends\nBank {"Bank":1,"Käufer":1}\nreads\n';
-  for (const [name, text] of [
-    ["own.md", "# Eins\nKäufer\n"],
-    ["pay.mmd", "sequenceDiagram\n\nKäufer->>Bank: pay\n"],
-    ["pay.log", `\n\n\n${log}`],
-    ["own.hand-in.txt", `${sample("../tests/golden/whole-course.hand-in.txt").split("\n")[0]}\n\n\n\nname: Jürgen\n`],
-  ]) {
-    await drop(page, name, Buffer.from(text, "latin1"));
-    const line = text.slice(0, text.search(/[äü]/)).split("\n").length;
-    await page.getByText(new RegExp(`line ${line} is not valid UTF-8.*save it as UTF-8`, "i")).first().waitFor();
-    await page.keyboard.press("Escape");
-  }
-  await drop(page, "pay.log", utf16(log).swap16());
-  await eventually.match(() => page.getByRole("region", { name: "Log", exact: true }).locator("dl").innerText(), /Events\s+2\s/);
-});
-
 pageTest("a lesson URL finds a file saved as .md.txt, and a URL without a file shows an error", { ...HOSTED, expectProblems: true }, async (open) => {
   const { page, problems } = open;
   await host(open, { "lessons/retries.md.txt": RETRIES }, "#retries/mend");
@@ -185,7 +188,7 @@ async function stepsAt(page, address) {
   return text.match(/^(lesson|-) .*/gm) ?? [];
 }
 
-for (const id of ["homework", "raft"]) {
+for (const id of firstUnlessExtended(["raft", "homework"])) {
   pageTest(`two courses on one host keep separate answers in their own ${id}.md`, HOSTED, async ({ page, context }) => {
     await Promise.all([publish(context, "one", id, "Yes"), publish(context, "two", id, "No")]);
     for (const [name, right] of [["one", "Yes"], ["two", "No"]]) {

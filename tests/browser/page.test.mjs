@@ -1,12 +1,14 @@
 /*! The page as a learner and a teacher use it: the names that guides rely on, stepping, switches, dials, menus. */
 
 import assert from "node:assert/strict";
-import { EXTENDED } from "./extended.mjs";
-import { ALL, pageTest } from "./harness.mjs";
+import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
+import { ALL, journey, pageTest } from "./harness.mjs";
 import { offeredScenes, shownScene, stage, tab, tools, unfold } from "./lab.mjs";
-import { at, button, dialog, eventually, scene, status, step, switchOf, turn } from "./words.mjs";
+import { at, button, dialog, eventually, freshScene, scene, status, step, switchOf, turn } from "./words.mjs";
 
-pageTest("everything that the design names has its name", async ({ page }) => {
+const then = journey("the Lab");
+
+then("everything that the design names has its name", async ({ page }) => {
   await tools(page);
   for (const name of ["Protocols", "Step", "Step back", "Run", "Reset", "Share", "Export", "Help"]) {
     await button(page, name).waitFor();
@@ -23,9 +25,11 @@ pageTest("everything that the design names has its name", async ({ page }) => {
   await eventually.equal(() => page.getByRole("status", { name: "What happened", exact: true }).count(), 1);
   await page.keyboard.press("i");
   await eventually.equal(() => page.getByRole("region", { name: "Inspector", exact: true }).count(), 1);
+  await page.keyboard.press("i");
+  await tab(page, "Switches");
 });
 
-pageTest("step, step back, reset and the timeline go where they say", async ({ page }) => {
+then("step, step back, reset and the timeline go where they say", async ({ page }) => {
   await scene(page, "crossed-letters");
   await eventually.equal(() => turn(page), 0);
   for (const expected of [1, 2, 3]) {
@@ -45,28 +49,7 @@ pageTest("step, step back, reset and the timeline go where they say", async ({ p
   await eventually.equal(() => turn(page), 0);
 });
 
-pageTest("run goes on until it is paused, and to the end if it is not", async ({ page }) => {
-  await tools(page);
-  await scene(page, "crossed-letters");
-  // The page's clock stands still, so that the run cannot end between the two clicks.
-  await page.clock.install();
-  await page.clock.pauseAt(Date.now() + 60_000);
-  await button(page, "Run").click();
-  await page.clock.runFor(100);
-  await button(page, "Pause").click();
-  await page.clock.resume();
-  await button(page, "Run").waitFor();
-  const paused = await turn(page);
-  await page.waitForTimeout(300);
-  await eventually.equal(() => turn(page), paused, "it stands still");
-  await page.getByRole("combobox", { name: "Speed", exact: true }).selectOption({ label: "1 s per real second" });
-  await button(page, "Run").click();
-  await page.waitForFunction(() => /ends|no more events/.test(document.querySelector(".status").textContent));
-  await button(page, "Run").waitFor();
-  await eventually.ok(async () => (await turn(page)) > paused);
-});
-
-pageTest("a switch and a dial change the run, and the switch says what it lets in", async ({ page }) => {
+then("a switch and a dial change the run, and the switch says what it lets in", async ({ page }) => {
   await scene(page, "crossed-letters");
   const reliable = switchOf(page, "The network is reliable");
   await eventually.equal(() => reliable.getAttribute("aria-checked"), "true");
@@ -86,7 +69,7 @@ pageTest("a switch and a dial change the run, and the switch says what it lets i
   await eventually.equal(() => dials.count(), 0);
 });
 
-pageTest("more about an assumption shows the four parts of its text", async ({ page }) => {
+then("more about an assumption shows the four parts of its text", async ({ page }) => {
   await unfold(page);
   await page.getByRole("button", { name: "More about: Latency is zero" }).click();
   const about = dialog(page, "Latency is zero");
@@ -119,9 +102,9 @@ if (ALL) pageTest("a switch after going back makes another run, and the old one 
   await eventually.equal(() => turn(page), 4);
 });
 
-pageTest("run until stops at the condition, and says what is wrong with one that makes no sense", async ({ page }) => {
+then("run until stops at the condition, and says what is wrong with one that makes no sense", async ({ page }) => {
   await tools(page);
-  await scene(page, "crossed-letters");
+  await freshScene(page, "crossed-letters");
   await button(page, "Run until…").click();
   const form = page.getByRole("dialog", { name: "Run until" });
   await form.getByRole("textbox", { name: "Lamport timestamp" }).fill("many");
@@ -133,6 +116,7 @@ pageTest("run until stops at the condition, and says what is wrong with one that
   await eventually.equal(() => form.count(), 0);
   const stamps = await page.getByRole("table", { name: "Events" }).locator("tbody tr").allInnerTexts();
   assert.ok(stamps.at(-1).includes("3"), stamps.at(-1));
+  await button(page, "Reset").click();
 });
 
 if (ALL) pageTest("a prediction is committed, run, and compared", async ({ page }) => {
@@ -166,12 +150,12 @@ const SAMPLE = [
   // A scene with its own picture.
   "debris",
   // Scenes whose lessons run programs, which must not replace the scene.
-  "code-reading", "six-worlds", "two-generals", "models", "traitor",
+  ...firstUnlessExtended(["code-reading", "six-worlds", "two-generals", "models", "traitor"], 2),
   // A scene that borrows another scene's lesson, two lessons that only run programs, and the sandbox.
   "firewall", "delivery", "chain", "sandbox",
 ];
 
-pageTest("each scene opens with its lesson, its dials fit their panel, and a scene that was left is as it was", async ({ page }) => {
+then("each scene opens with its lesson, its dials fit their panel, and a scene that was left is as it was", async ({ page }) => {
   const scenes = await offeredScenes(page);
   assert.deepEqual(SAMPLE.filter((id) => !scenes.includes(id)), []);
   const wide = [];
@@ -192,9 +176,9 @@ pageTest("each scene opens with its lesson, its dials fit their panel, and a sce
   await at(page, 2);
 });
 
-pageTest("a node's view hides the rest, and says so", async ({ page }) => {
+then("a node's view hides the rest, and says so", async ({ page }) => {
   await tools(page);
-  await scene(page, "crossed-letters");
+  await freshScene(page, "crossed-letters");
   await step(page, 5);
   await page.getByRole("combobox", { name: "View as" }).selectOption({ label: "Bob: what it saw" });
   await page.locator(".view-note").getByText("You see only Bob's own events").waitFor();
@@ -203,8 +187,8 @@ pageTest("a node's view hides the rest, and says so", async ({ page }) => {
   await eventually.equal(() => page.locator(".view-note").count(), 0);
 });
 
-pageTest("the run and the diagram can be taken away as files", async ({ page }) => {
-  await scene(page, "crossed-letters");
+then("the run and the diagram can be taken away as files", async ({ page }) => {
+  await freshScene(page, "crossed-letters");
   await step(page, 3);
   for (const [item, name, first] of [
     ["Diagram as SVG", /^crossed-letters-turn-3\.svg$/, /^<svg [^]*Alice[^]*<\/svg>\s*$/i],
@@ -220,7 +204,28 @@ pageTest("the run and the diagram can be taken away as files", async ({ page }) 
   }
 });
 
-pageTest("an invalid seed is refused by name, and a new one starts the run anew", async ({ page }) => {
+then("run goes on until it is paused, and to the end if it is not", async ({ page }) => {
+  await tools(page);
+  await freshScene(page, "crossed-letters");
+  // The page's clock stands still, so that the run cannot end between the two clicks.
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await button(page, "Run").click();
+  await page.clock.runFor(100);
+  await button(page, "Pause").click();
+  await page.clock.resume();
+  await button(page, "Run").waitFor();
+  const paused = await turn(page);
+  await page.waitForTimeout(300);
+  await eventually.equal(() => turn(page), paused, "it stands still");
+  await page.getByRole("combobox", { name: "Speed", exact: true }).selectOption({ label: "1 s per real second" });
+  await button(page, "Run").click();
+  await page.waitForFunction(() => /ends|no more events/.test(document.querySelector(".status").textContent));
+  await button(page, "Run").waitFor();
+  await eventually.ok(async () => (await turn(page)) > paused);
+});
+
+then("an invalid seed is refused by name, and a new one starts the run anew", async ({ page }) => {
   await tab(page, "Setup");
   const seed = page.getByRole("textbox", { name: "Seed" });
   await seed.fill("lucky");

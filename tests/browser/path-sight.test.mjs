@@ -5,6 +5,7 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { firstUnlessExtended } from "./extended.mjs";
 import { pageTest } from "./harness.mjs";
 import { LAPTOP, PHONE, outOfSight } from "./sight.mjs";
 import { settled } from "./waiting.mjs";
@@ -111,7 +112,7 @@ async function playPuzzle(page, id) {
   return missed;
 }
 
-for (const viewport of [LAPTOP, PHONE]) {
+for (const viewport of firstUnlessExtended([LAPTOP, PHONE])) {
   pageTest(`the path's dares and puzzles fit a window of ${viewport.width} × ${viewport.height}`, { guided: true, hash: "#play", viewport, touch: viewport === PHONE }, async ({ page }) => {
     assert.equal(PATH.match(/^dare /gm).length, 2, "the path has other dares than those that are played here");
     const missed = await playDares(page);

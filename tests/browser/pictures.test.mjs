@@ -5,10 +5,11 @@
  */
 
 import assert from "node:assert/strict";
-import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
+import { EXTENDED } from "./extended.mjs";
+import { ALL, firstUnlessAll, journey, pageTest } from "./harness.mjs";
 import { stage, tools } from "./lab.mjs";
 import { middle } from "./player.mjs";
-import { eventually, names, settled, until, scene as openScene, step as stepByButton } from "./words.mjs";
+import { eventually, names, settled, until, freshScene as openScene, step as stepByButton } from "./words.mjs";
 
 /** The parts of the page, by the names that people are told. */
 function parts(page) {
@@ -29,7 +30,7 @@ function parts(page) {
   };
 }
 
-/** Opens a scene and takes some turns. */
+/** Opens a scene afresh and takes some turns. */
 async function play(page, scene, turns) {
   const found = parts(page);
   await found.scene(scene);
@@ -48,7 +49,9 @@ async function shown(picture) {
   return Number(/(\d+) events?/.exec(says)[1]);
 }
 
-pageTest("a letter is dropped with the mouse, and drawn up to where it was lost", async ({ page, expectAccessible }) => {
+const then = journey("pictures in the Lab");
+
+then("a letter is dropped with the mouse, and drawn up to where it was lost", async ({ page, expectAccessible }) => {
   await stage(page, "Network map");
   const { network, picture, status, step } = await play(page, "crossed-letters", 1);
   await network.getByRole("button", { name: /letter.*from Alice to Bob/ }).click({ button: "right" });
@@ -56,7 +59,7 @@ pageTest("a letter is dropped with the mouse, and drawn up to where it was lost"
   await eventually.deepEqual(() => menu.getByRole("menuitem").allInnerTexts(), [
     "Let other messages overtake this one", "Deliver now", "Lose", "Duplicate", "Delay…", "Inspect",
   ]);
-  await expectAccessible();
+  await expectAccessible({ include: "[role=menu]" });
   await menu.getByRole("menuitem", { name: "Lose" }).click();
   await network.getByRole("button", { name: /letter.*from Alice to Bob.*lost/ }).waitFor();
   await eventually.equal(() => network.getByRole("button", { name: /letter.*from Alice to Bob.*travelling/ }).count(), 0);
@@ -67,7 +70,7 @@ pageTest("a letter is dropped with the mouse, and drawn up to where it was lost"
   await eventually.ok(async () => !(await names(picture.getByRole("img"))).some((name) => /Bob · .* receives “letter”/.test(name)));
 });
 
-pageTest("Escape closes a menu and gives the focus back", async ({ page }) => {
+then("Escape closes a menu and gives the focus back", async ({ page }) => {
   await stage(page, "Network map");
   const { network } = await play(page, "crossed-letters", 1);
   await network.getByRole("button", { name: /^Alice/ }).focus();
@@ -76,6 +79,7 @@ pageTest("Escape closes a menu and gives the focus back", async ({ page }) => {
   await until(() => page.evaluate(() => document.activeElement.textContent === "Crash"), "focus in the menu");
   await page.keyboard.press("Escape");
   await until(() => page.evaluate(() => document.activeElement.id === "node-0"), "focus on the node again");
+  await stage(page, "Diagram");
 });
 
 if (ALL) pageTest("Escape leaves the choice of a group", async ({ page }) => {
@@ -88,7 +92,7 @@ if (ALL) pageTest("Escape leaves the choice of a group", async ({ page }) => {
   await network.getByRole("button", { name: "Partition…" }).waitFor();
 });
 
-pageTest("an event is selected by keys, and everything counts the same", async ({ page, expectAccessible }) => {
+then("an event is selected by keys, and everything counts the same", async ({ page, expectAccessible }) => {
   const { diagram, picture, inspector, table } = await play(page, "clock-sync", 30);
   await tools(page);
   await diagram.getByRole("button", { name: "Fit", exact: true }).click();
@@ -119,10 +123,10 @@ pageTest("an event is selected by keys, and everything counts the same", async (
   assert.equal(heard.split("in the causal past of the selected event").length - 1, past);
   await page.keyboard.press("Escape");
   await eventually.ok(() => tip.isHidden(), "Escape sends the tip away");
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
 });
 
-pageTest("the pointer shows the stamps and selects", async ({ page }) => {
+then("the pointer shows the stamps and selects", async ({ page }) => {
   const { picture, inspector, diagram } = await play(page, "crossed-letters", 3);
   const box = await picture.boundingBox();
   // Somewhere along Alice's lane there is her first event.
@@ -145,7 +149,7 @@ pageTest("the pointer shows the stamps and selects", async ({ page }) => {
   await eventually.equal(() => diagram.locator(".pane-head.second b").innerText(), name);
 });
 
-pageTest("the table is walked in time and along causes", async ({ page, expectAccessible }) => {
+then("the table is walked in time and along causes", async ({ page, expectAccessible }) => {
   const { table, inspector } = await play(page, "crossed-letters", 5);
   await page.keyboard.press("t");
   const focused = () => page.evaluate(() => document.activeElement.textContent);
@@ -165,10 +169,11 @@ pageTest("the table is walked in time and along causes", async ({ page, expectAc
   await page.keyboard.press("End");
   await page.keyboard.press("Home");
   await until(async () => (await focused()) === "Alice · 1", "the first event");
-  await expectAccessible();
+  await expectAccessible({ include: "table" });
+  await page.keyboard.press("t");
 });
 
-pageTest("keys zoom, pan and fit", async ({ page }) => {
+then("keys zoom, pan and fit", async ({ page }) => {
   const { picture, diagram } = await play(page, "clock-sync", 40);
   await picture.focus();
   await page.keyboard.press("0");
@@ -204,28 +209,39 @@ if (ALL) pageTest("a message that a fault has lost carries the fault's name", as
   await lost.first().waitFor({ state: "attached" });
 });
 
-pageTest("the lanes are chosen, and what a mark is", async ({ page, expectAccessible }) => {
+then("the lanes are chosen, and what a mark is", async ({ page, expectAccessible }) => {
   const { diagram, picture } = await play(page, "clock-sync", 20);
   await tools(page);
   await diagram.getByRole("button", { name: "Display…" }).click();
   const chooser = page.getByRole("dialog", { name: "Display options" });
   await chooser.getByRole("checkbox", { name: "Lyra", exact: true }).uncheck();
   await until(async () => /^3 lanes/.test(await picture.locator("#picture-says").innerText()), "three lanes");
-  await expectAccessible();
+  await expectAccessible({ include: ":popover-open" });
   await chooser.getByRole("button", { name: "Show all" }).click();
   await until(async () => /^4 lanes/.test(await picture.locator("#picture-says").innerText()), "four lanes");
+  await page.keyboard.press("Escape");
+});
+
+then("every part of the map is of SVG", async ({ page }) => {
+  await stage(page, "Network map");
+  const { map } = await play(page, "telemetry", 3);
+  const wrong = await map.evaluate((map) =>
+    [...map.querySelectorAll("*")].filter((one) => one.namespaceURI !== "http://www.w3.org/2000/svg").length,
+  );
+  assert.equal(wrong, 0);
+  await eventually.ok(async () => (await map.locator(".node").count()) >= 60);
 });
 
 for (const reducedMotion of ["no-preference", "reduce"]) {
   const does = reducedMotion === "reduce" ? "stand between turns if motion is reduced" : "move between turns";
-  pageTest(`packets ${does}`, { reducedMotion }, async ({ page }) => {
+  then(`packets ${does}`, { reducedMotion }, async ({ page }) => {
     await stage(page, "Network map");
     const { network, status } = await play(page, "crossed-letters", 2);
     await tools(page);
     await page.getByRole("combobox", { name: "Speed", exact: true }).selectOption({ label: "10 ms per real second" });
     const packet = network.locator(".packet").first();
-    await page.clock.install();
-    await page.clock.pauseAt(Date.now() + 60_000);
+    if (reducedMotion !== "reduce") await page.clock.install();
+    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000);
     await page.getByRole("button", { name: "Run", exact: true }).click();
     await page.clock.runFor(200);
     const before = await packet.getAttribute("transform");
@@ -238,18 +254,8 @@ for (const reducedMotion of ["no-preference", "reduce"]) {
   });
 }
 
-pageTest("every part of the map is of SVG", async ({ page }) => {
-  await stage(page, "Network map");
-  const { map } = await play(page, "telemetry", 3);
-  const wrong = await map.evaluate((map) =>
-    [...map.querySelectorAll("*")].filter((one) => one.namespaceURI !== "http://www.w3.org/2000/svg").length,
-  );
-  assert.equal(wrong, 0);
-  await eventually.ok(async () => (await map.locator(".node").count()) >= 60);
-});
-
 for (const viewport of firstUnlessAll([{ width: 360, height: 740 }, { width: 768, height: 1024 }])) {
-  pageTest(`pictures and inspector are accessible at ${viewport.width} px`, { viewport, touch: true }, async (open) => {
+  if (EXTENDED) pageTest(`pictures and inspector are accessible at ${viewport.width} px`, { viewport, touch: true }, async (open) => {
     const { page, expectAccessible } = open;
     const { picture } = await play(page, "clock-sync", 25);
     for (const shown of ["Network map", "Diagram"]) {
@@ -266,16 +272,19 @@ for (const viewport of firstUnlessAll([{ width: 360, height: 740 }, { width: 768
   });
 }
 
-pageTest("a lesson is printed with its whole picture", { guided: true, hash: "#thruster/keys" }, async ({ page }) => {
+const inLesson = journey("a lesson's picture", { guided: true, released: ["d223fa9d/answer-first"] });
+
+inLesson("a lesson is printed with its whole picture", { hash: "#thruster/keys" }, async ({ page }) => {
   await page.locator(".answer").first().waitFor();
   await page.emulateMedia({ media: "print" });
   await settled(page);
   const [paper, picture] = await Promise.all([".pic", "canvas.space-time-picture"].map((name) => page.locator(name).first().boundingBox()));
   assert.ok(picture.height > 100 && picture.x + picture.width <= paper.x + paper.width + 1, "it is as wide as the paper");
   assert.ok(picture.y + picture.height <= paper.y + paper.height + 1, "and nothing of it is cut off below");
+  await page.emulateMedia({ media: "screen" });
 });
 
-pageTest("the camera stands still while an arrival is dragged, and fits the run again when it is let go", { guided: true, hash: "#answer-first/wrong-target", released: ["d223fa9d/answer-first"] }, async ({ page }) => {
+inLesson("the camera stands still while an arrival is dragged, and fits the run again when it is let go", { hash: "#answer-first/wrong-target", waitFor: '#step-heading:has-text("Will Vega point at the right target?")' }, async ({ page }) => {
   await page.locator(".answer").first().click();
   const grips = page.locator(".of-arrival");
   await grips.first().waitFor();

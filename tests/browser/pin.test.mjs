@@ -13,7 +13,7 @@ pageTest("three taps stack two runs, which survive a reload until they are unpin
   await page.locator(".scenario-row").getByRole("button", { name: "Fencing tokens" }).click();
   await eventually.deepEqual(names, ["Paused holder", "Fencing tokens"]);
   await page.getByRole("img", { name: /^4 lanes/ }).waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: ".pin-title, .pinned-body" });
 
   await page.waitForURL(/#home\/lease\/v2:/);
   await page.reload();

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { code } from "./editor.mjs";
-import { pageTest } from "./harness.mjs";
+import { journey, pageTest } from "./harness.mjs";
 import { choose, grid, mouse, openSource } from "./sketch.mjs";
 import { button, eventually, scene, settled, status, step } from "./words.mjs";
 
@@ -13,7 +13,9 @@ const DRAW = { guided: true, hash: "#draw", waitFor: ".sketch .lane" };
 const send = (locator, key) =>
   locator.evaluate((it, key) => !it.dispatchEvent(new KeyboardEvent("keydown", { ...key, bubbles: true, cancelable: true })), key);
 
-pageTest("Draw accepts Ctrl+Z on a Russian layout, ignores keys during IME composition, and reports a failed PNG export", DRAW, async ({ page }) => {
+const then = journey("Draw", DRAW);
+
+then("Draw accepts Ctrl+Z on a Russian layout, ignores keys during IME composition, and reports a failed PNG export", async ({ page }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
   await button(page, "Clear").click();
   const events = () => page.locator(".sketch .event").count();
@@ -33,24 +35,17 @@ pageTest("Draw accepts Ctrl+Z on a Russian layout, ignores keys during IME compo
   for (const key of [{ key: "Enter", keyCode: 229 }, { key: "Escape", isComposing: true }]) assert.equal(await send(field, key), false, key.key);
   assert.equal(await send(field, { key: "Enter", keyCode: 13 }), true);
 
-  await page.evaluate(() => (HTMLCanvasElement.prototype.toDataURL = () => "data:,"));
+  await page.evaluate(() => {
+    const { toDataURL } = HTMLCanvasElement.prototype;
+    HTMLCanvasElement.prototype.toDataURL = () => "data:,";
+    globalThis.mendExport = () => (HTMLCanvasElement.prototype.toDataURL = toDataURL);
+  });
   await choose(page, "Export", "Download PNG");
   await page.getByText("too large for a PNG").waitFor();
+  await page.evaluate(() => globalThis.mendExport());
 });
 
-pageTest("the PNG of a large figure stays within Safari's canvas size limit", DRAW, async ({ page }) => {
-  await page.locator("#boot").waitFor({ state: "detached" });
-  await openSource(page);
-  await code(page).fill(Array.from({ length: 60 }, (_, n) => `n${n % 12} -> n${(n + 1) % 12}: the message number ${n}`).join("\n"));
-  await eventually.equal(() => page.locator(".sketch .lane").count(), 12);
-  const [download] = await Promise.all([page.waitForEvent("download"), choose(page, "Export", "Download PNG")]);
-  const png = readFileSync(await download.path());
-  const area = png.readUInt32BE(16) * png.readUInt32BE(20);
-  assert.ok(area > 16e6 && area <= 4096 * 4096, `${area} pixels`);
-});
-
-pageTest("a press on a figure scrolls nothing in a browser that ignores preventScroll", DRAW, async ({ page }) => {
-  await page.locator("#boot").waitFor({ state: "detached" });
+then("a press on a figure scrolls nothing in a browser that ignores preventScroll", async ({ page }) => {
   const place = (await grid(page))(1, 3);
   await page.evaluate(() => {
     const { focus } = HTMLElement.prototype;
@@ -64,6 +59,16 @@ pageTest("a press on a figure scrolls nothing in a browser that ignores preventS
   await mouse(page).tap(place);
   await eventually.ok(() => page.evaluate(() => globalThis.scrolledByFocus > 0));
   assert.equal(await page.evaluate(() => scrollY), 0);
+});
+
+then("the PNG of a large figure stays within Safari's canvas size limit", async ({ page }) => {
+  await openSource(page);
+  await code(page).fill(Array.from({ length: 60 }, (_, n) => `n${n % 12} -> n${(n + 1) % 12}: the message number ${n}`).join("\n"));
+  await eventually.equal(() => page.locator(".sketch .lane").count(), 12);
+  const [download] = await Promise.all([page.waitForEvent("download"), choose(page, "Export", "Download PNG")]);
+  const png = readFileSync(await download.path());
+  const area = png.readUInt32BE(16) * png.readUInt32BE(20);
+  assert.ok(area > 16e6 && area <= 4096 * 4096, `${area} pixels`);
 });
 
 pageTest("the Lab's shortcuts accept a bracket typed with Option, but not a letter", async ({ page }) => {

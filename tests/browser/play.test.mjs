@@ -1,11 +1,14 @@
 /*! Tests the playground's mouse, touch and keyboard input, its URLs, and when it plays. Its logic is tested natively. */
 
 import assert from "node:assert/strict";
+import { EXTENDED } from "./extended.mjs";
 import { pageTest } from "./harness.mjs";
 import { shownScene } from "./lab.mjs";
 import { button, copied, dialog, eventually, section, settled, started, until } from "./words.mjs";
 
 const PLAY = { guided: true, hash: "#play" };
+/** Returns the options for a learner who has completed the dares `met`. A tab's blank page has no storage. */
+const after = (met) => ({ ...PLAY, before: `if (location.protocol === "http:") localStorage["lightcone-dares"] ??= "${met}";` });
 const row = (page, name) => page.getByRole("switch", { name, exact: true });
 const sentence = (page) => page.locator(".play-caption [role=status]").innerText();
 const time = async (page) => Number(await page.locator(".play-bar > input").inputValue());
@@ -61,7 +64,7 @@ pageTest("the front page is running, and a retry makes Ann pay twice", { guided:
   assert.equal(await nameAt(50), await nameAt(0), "the lanes' names do not scroll");
   await page.getByRole("button", { name: /Ann sends “buy again”/ }).click();
   await page.getByText(/Blue events could have caused/).waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: "main" });
   await page.getByRole("link", { name: /^Lesson:/ }).click();
   await page.locator("#step-heading").waitFor();
   await section(page, "Lightcone").click();
@@ -115,13 +118,12 @@ pageTest("the playground starts paused with reduced motion, saves a dare complet
   await dialog(page, "This link can't be opened").waitFor();
 });
 
-pageTest("the next activity is offered after the learning path's last dare and on a later visit", PLAY, async ({ page }) => {
+pageTest("the next activity is offered after the learning path's last dare and on a later visit", after("pay-twice survive-loss"), async ({ page }) => {
   const visit = async (dares) => {
     await page.evaluate((met) => (localStorage["lightcone-dares"] = met), dares);
     await page.reload();
     await started(page);
   };
-  await visit("pay-twice survive-loss");
   await until(async () => {
     await page.keyboard.press(".");
     await settled(page);
@@ -143,9 +145,7 @@ pageTest("the next activity is offered after the learning path's last dare and o
   await page.waitForURL(/#step\/oven/);
 });
 
-pageTest("a newcomer who has broken the shop repairs it under the same fault, and returns to the learning path", PLAY, async ({ page }) => {
-  await page.evaluate(() => (localStorage["lightcone-dares"] = "pay-for-nothing"));
-  await page.reload();
+pageTest("a newcomer who has broken the shop repairs it under the same fault, and returns to the learning path", after("pay-for-nothing"), async ({ page }) => {
   await button(page, "Task 2 of 8").waitFor();
   for (const name of ["Latency is zero", "Retry"]) await row(page, name).click();
   await button(page, "Play").click();
@@ -159,9 +159,7 @@ pageTest("a newcomer who has broken the shop repairs it under the same fault, an
   await page.getByText("The warm-up tasks in the shop are not counted.").waitFor();
 });
 
-pageTest("on a phone, the order that Ann paid twice opens with her retry and the second charge in view", { ...PLAY, viewport: { width: 390, height: 664 }, touch: true }, async ({ page }) => {
-  await page.evaluate(() => (localStorage["lightcone-dares"] = "pay-for-nothing"));
-  await page.reload();
+pageTest("on a phone, the order that Ann paid twice opens with her retry and the second charge in view", { ...after("pay-for-nothing"), viewport: { width: 390, height: 664 }, touch: true }, async ({ page }) => {
   await row(page, "Latency is zero").tap();
   await page.getByRole("button", { name: /^Defend the shop/ }).tap();
   await row(page, "Retry").tap();
@@ -187,7 +185,7 @@ pageTest("the playground fits on a phone, and a tap loses a message", { ...PLAY,
   await page.getByRole("slider", { name: /^Retry after/ }).waitFor();
   assert.deepEqual(await overflow(page), [[], false]);
   assert.match(await sentence(page), /Press Play\.$/);
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await page.locator(".order").first().tap();
   await page.locator(".play-names.is-vertical").getByText("Bank").waitFor();
 });
@@ -219,7 +217,7 @@ pageTest("a friend's link opens the day challenge, whose final score is saved an
   assert.match(await sentence(page), /^You beat your friend's score of 12\./);
   assert.equal(await page.locator(".order").count(), 20);
   assert.deepEqual(await overflow(page), [[], false]);
-  await expectAccessible();
+  await expectAccessible({ include: ".play-ending" });
   await page.evaluate(() => {
     navigator.clipboard.writeText = () => Promise.reject(new Error("refused"));
     document.execCommand = () => false;

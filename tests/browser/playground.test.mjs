@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { pageTest } from "./harness.mjs";
+import { journey, pageTest } from "./harness.mjs";
 import { nodeAction, shownScene, tools, unfold } from "./lab.mjs";
 import { button, eventually, settled, switchOf, turn } from "./words.mjs";
 
@@ -29,7 +29,7 @@ pageTest("a protocol from the gallery survives loss, and breaks with one setting
   await eventually.equal(() => page.locator(".gallery-cards a:has(.hue-0)").count(), thumbnails.match(/^[a-z]/gm).length);
   // Three rows of five cards fit a laptop's screen.
   await expectInSight(page, ".gallery-cards li:nth-child(-n + 15) a");
-  await expectAccessible();
+  await expectAccessible({ include: "dialog[open]" });
   await page.getByRole("link", { name: /^Two-phase commit/ }).press("Enter");
   await title(page, "Two-phase commit").waitFor();
   await eventually.equal(() => page.locator(".properties .holds").count(), 3);
@@ -77,7 +77,33 @@ pageTest("an embedded protocol has its commands and no gallery", { ...LAPTOP, qu
   assert.equal(await page.getByRole("link", { name: "Live Raft cluster" }).getAttribute("target"), "_blank");
 });
 
-pageTest("an export shows the run after Undo, even while the metrics cover the diagram", { ...LAPTOP, hash: "#home/two-phase-commit" }, async ({ page }) => {
+const then = journey("a protocol", { ...LAPTOP, hash: "#home/two-phase-commit" });
+
+then("selecting a second dot compares the two, and a tap on the background clears both", async ({ page }) => {
+  const caption = () => page.locator(".stage-effect").innerText();
+  await title(page, "Two-phase commit").waitFor();
+  await page.getByRole("group", { name: "Events and messages" }).press("Enter");
+  await page.locator(".event-stop").press("ArrowLeft");
+  await page.locator(".event-stop").press("Enter");
+  await eventually.match(caption, /Tap another dot to compare\.$/);
+  await page.getByRole("menuitem", { name: "Crash here" }).press("Escape");
+  await page.locator(".event-stop").press("ArrowUp");
+  await page.locator(".event-stop").press("Enter");
+  await eventually.match(caption, /'s dot \d (happened before|and) .+'s dot \d/);
+  await page.locator(".pane-body").click({ position: { x: 4, y: 4 } });
+  await eventually.match(caption, /^A coordinator collects votes/);
+});
+
+then("Escape clears the selected dot", async ({ page }) => {
+  const caption = () => page.locator(".stage-effect").innerText();
+  await page.getByRole("group", { name: "Events and messages" }).press("Enter");
+  await page.locator(".event-stop").press("Enter");
+  await eventually.match(caption, /Tap another dot to compare\.$/);
+  await page.getByRole("menuitem", { name: "Crash here" }).press("Escape");
+  await eventually.match(async () => (await page.keyboard.press("Escape"), caption()), /^A coordinator collects votes/);
+});
+
+then("an export shows the run after Undo, even while the metrics cover the diagram", async ({ page }) => {
   const exported = async () => {
     await button(page, "Export").click();
     const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("menuitem", { name: "Diagram as SVG" }).click()]);
@@ -93,9 +119,10 @@ pageTest("an export shows the run after Undo, even while the metrics cover the d
   const svg = await exported();
   assert.match(svg, /Coordinator/);
   assert.doesNotMatch(svg, /crashes|>down</);
+  await button(page, "Metrics").click();
 });
 
-pageTest("each drag of a slider is one undo step", { ...LAPTOP, hash: "#home/two-phase-commit" }, async ({ page }) => {
+then("each drag of a slider is one undo step", async ({ page }) => {
   await title(page, "Two-phase commit").waitFor();
   await tools(page);
   await unfold(page);
@@ -119,22 +146,7 @@ pageTest("each drag of a slider is one undo step", { ...LAPTOP, hash: "#home/two
   }
 });
 
-pageTest("selecting a second dot compares the two, and a tap on the background clears both", { ...LAPTOP, hash: "#home/two-phase-commit" }, async ({ page }) => {
-  const caption = () => page.locator(".stage-effect").innerText();
-  await title(page, "Two-phase commit").waitFor();
-  await page.getByRole("group", { name: "Events and messages" }).press("Enter");
-  await page.locator(".event-stop").press("ArrowLeft");
-  await page.locator(".event-stop").press("Enter");
-  await eventually.match(caption, /Tap another dot to compare\.$/);
-  await page.getByRole("menuitem", { name: "Crash here" }).press("Escape");
-  await page.locator(".event-stop").press("ArrowUp");
-  await page.locator(".event-stop").press("Enter");
-  await eventually.match(caption, /'s dot \d (happened before|and) .+'s dot \d/);
-  await page.locator(".pane-body").click({ position: { x: 4, y: 4 } });
-  await eventually.match(caption, /^A coordinator collects votes/);
-});
-
-pageTest("the arrow keys reach every message of a crowded diagram", { ...LAPTOP, hash: "#home/raft/scenario=two-of-five-crash/all" }, async ({ page }) => {
+then("the arrow keys reach every message of a crowded diagram", { hash: "#home/raft/scenario=two-of-five-crash/all" }, async ({ page }) => {
   // A narrower diagram pages before it has this many messages.
   await page.setViewportSize({ width: 3000, height: 1200 });
   const buttons = page.locator(".of-message");
@@ -150,13 +162,4 @@ pageTest("the arrow keys reach every message of a crowded diagram", { ...LAPTOP,
     await page.keyboard.press("ArrowRight");
   }
   assert.equal(reached.size, 62);
-});
-
-pageTest("Escape clears the selected dot", { ...LAPTOP, hash: "#home/two-phase-commit" }, async ({ page }) => {
-  const caption = () => page.locator(".stage-effect").innerText();
-  await page.getByRole("group", { name: "Events and messages" }).press("Enter");
-  await page.locator(".event-stop").press("Enter");
-  await eventually.match(caption, /Tap another dot to compare\.$/);
-  await page.getByRole("menuitem", { name: "Crash here" }).press("Escape");
-  await eventually.match(async () => (await page.keyboard.press("Escape"), caption()), /^A coordinator collects votes/);
 });

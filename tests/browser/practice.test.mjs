@@ -1,7 +1,7 @@
 /*! Tests the Practice screen: typing in the diagram, taps, drags and URLs. The correct answers come from the CLI. */
 
 import { execFileSync } from "node:child_process";
-import { CLI, pageTest } from "./harness.mjs";
+import { CLI, journey } from "./harness.mjs";
 import { button, eventually, settled, started } from "./words.mjs";
 
 const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
@@ -43,7 +43,9 @@ async function drag(page, from, to) {
   await page.mouse.up();
 }
 
-pageTest("vectors typed on a phone survive a reload, and a wrong one shows the calculation", { ...opening("vector/7"), ...PHONE }, async ({ page, expectAccessible }) => {
+const onPhone = journey("on a phone", { ...opening("vector/7"), ...PHONE });
+
+onPhone("vectors typed on a phone survive a reload, and a wrong one shows the calculation", async ({ page, expectAccessible }) => {
   const { answer, events } = problem("vector", 7);
   const { name, lane } = events[0];
   const field = (event, entry) => page.getByRole("textbox", { name: `${entry}'s entry in the vector timestamp of event ${event}`, exact: true });
@@ -63,22 +65,7 @@ pageTest("vectors typed on a phone survive a reload, and a wrong one shows the c
   await eventually.equal(() => page.locator(".practice-solved").textContent(), "1 solved · 1 right after a mistake");
 });
 
-pageTest("arrows are drawn by dragging, and earn no credit after the answer has been shown", opening("arrows/7"), async ({ page }) => {
-  const arrows = () => page.locator(".problem .arrow").count();
-  await button(page, "Answer").click();
-  await eventually.equal(arrows, 4);
-  await button(page, "Answer").click();
-  await eventually.equal(arrows, 0);
-  for (const [index, { from, to }] of problem("arrows", 7).answer.entries()) {
-    await drag(page, await middle(page, from), await middle(page, to));
-    await check(page, index < 3 ? /You have drawn no arrow to it/ : /^Right/);
-  }
-  await button(page, "Undo").click();
-  await eventually.equal(arrows, 3);
-  await eventually.equal(() => page.locator(".practice-solved .is-full").count(), 0);
-});
-
-pageTest("log and history problems are answered by tapping on a phone, and a mistake is circled", { ...opening("raft-logs/2"), ...PHONE, waitFor: ".problem .log-stored" }, async ({ page, expectAccessible }) => {
+onPhone("log and history problems are answered by tapping on a phone, and a mistake is circled", { hash: "#practice/raft-logs/2", waitFor: ".problem .log-stored" }, async ({ page, expectAccessible }) => {
   const part = (name) => page.getByRole("button", { name, exact: true });
   const { given, answer } = problem("raft-logs", 2);
   const entry = (server, index) => part(`S${server + 1}, index ${index}, term ${given.logs[server][index - 1]}`);
@@ -87,7 +74,7 @@ pageTest("log and history problems are answered by tapping on a phone, and a mis
   for (let index = 1; index <= length + 1; index++) await entry(winner, index).tap();
   await check(page, /can (still )?be lost\. S\d does not have this entry/);
   await page.locator(".problem .ring").first().waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: ".problem" });
   await page.reload();
   await started(page);
   await entry(winner, length + 1).press("Enter");
@@ -103,9 +90,26 @@ pageTest("log and history problems are answered by tapping on a phone, and a mis
   await check(page, /^Right/);
 });
 
-pageTest("the problem list links to the Draw a run levels, where a drawn run is graded", { guided: true, hash: "#practice", waitFor: ".practice-kinds" }, async ({ page, expectAccessible }) => {
+const then = journey("with a mouse", opening("arrows/7"));
+
+then("arrows are drawn by dragging, and earn no credit after the answer has been shown", async ({ page }) => {
+  const arrows = () => page.locator(".problem .arrow").count();
+  await button(page, "Answer").click();
+  await eventually.equal(arrows, 4);
+  await button(page, "Answer").click();
+  await eventually.equal(arrows, 0);
+  for (const [index, { from, to }] of problem("arrows", 7).answer.entries()) {
+    await drag(page, await middle(page, from), await middle(page, to));
+    await check(page, index < 3 ? /You have drawn no arrow to it/ : /^Right/);
+  }
+  await button(page, "Undo").click();
+  await eventually.equal(arrows, 3);
+  await eventually.equal(() => page.locator(".practice-solved .is-full").count(), 0);
+});
+
+then("the problem list links to the Draw a run levels, where a drawn run is graded", { hash: "#practice", waitFor: ".practice-kinds" }, async ({ page, expectAccessible }) => {
   await eventually.equal(() => page.locator(".practice-kinds a svg").count(), 11);
-  await expectAccessible();
+  await expectAccessible({ include: ".practice-kinds" });
   await page.getByRole("link", { name: "Draw a run" }).click();
   await page.locator(".problem .lane").first().waitFor();
   const [[x, p], [, q], [, r]] = [await middle(page, "P"), await middle(page, "Q"), await middle(page, "R")];

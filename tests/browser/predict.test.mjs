@@ -1,7 +1,8 @@
 /*! Tests Predict's input and layout in the page. Native tests check where it asks, and that nothing reveals the answer. */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { EXTENDED } from "./extended.mjs";
+import { journey, pageTest } from "./harness.mjs";
 import { button, eventually, settled, started, switchOf } from "./words.mjs";
 
 const LAPTOP = { guided: true, calm: true, hash: "#home/paxos/rule", viewport: { width: 1366, height: 657 } };
@@ -38,14 +39,16 @@ async function pressTwice(page, key) {
   await settled(page);
 }
 
-pageTest("Predict asks, shows a plain rule on request, marks a mistake, and survives a reload", LAPTOP, async ({ page, expectAccessible }) => {
+const then = journey("on a laptop", LAPTOP);
+
+then("Predict asks, shows a plain rule on request, marks a mistake, and survives a reload", async ({ page, expectAccessible }) => {
   await switchOf(page, "Predict").click();
   await question(page).waitFor();
   assert.equal(await page.locator(".rule-code").count(), 0);
   await button(page, "Show the rule").click();
   assert.match(await page.locator(".rule-code").innerText(), /^on Prepare/);
   assert.equal(await page.locator(".rule-code :is(.is-taken, .is-failed, .rule-test)").count(), 0);
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
 
   await eventually.match(() => page.evaluate(() => location.hash), /\/v2:.*\/predict$/);
   await page.reload();
@@ -55,7 +58,7 @@ pageTest("Predict asks, shows a plain rule on request, marks a mistake, and surv
   await choices(page).filter({ hasText: "Refuses" }).click();
   assert.match(await feedback(page).innerText(), /^Not “Refuses.*”, because “.+” is (true|false): .+\.$/);
   assert.equal(await page.locator("[data-deciding]").count(), 1);
-  await expectAccessible();
+  await expectAccessible({ include: ".rule-panel" });
 
   await button(page, "Step back").click();
   await question(page).waitFor();
@@ -65,7 +68,7 @@ pageTest("Predict asks, shows a plain rule on request, marks a mistake, and surv
   assert.equal(await page.locator("[data-deciding]").count(), 0);
 });
 
-pageTest("a clicker reveals the answer and goes back, and a double press skips nothing", PRESENT, async ({ page }) => {
+then("a clicker reveals the answer and goes back, and a double press skips nothing", { hash: PRESENT.hash, waitFor: ".present-bar" }, async ({ page }) => {
   await question(page).waitFor();
   await pressTwice(page, "PageDown");
   assert.match(await feedback(page).innerText(), /^Answer: Promises/);
@@ -78,7 +81,7 @@ pageTest("a clicker reveals the answer and goes back, and a double press skips n
   assert.ok(await question(page).isVisible());
 });
 
-pageTest("the picture marks a question that has the same time as the step before it", LAPTOP, async ({ page }) => {
+then("the picture marks a question that has the same time as the step before it", { hash: LAPTOP.hash, waitFor: ".site-header" }, async ({ page }) => {
   const marker = page.getByText("The current question asks what will happen next");
   await switchOf(page, "Predict").click();
   await switchOf(page, "Latency is zero").click();

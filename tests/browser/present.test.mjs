@@ -1,7 +1,7 @@
 /*! Tests a protocol's address and Present in the page. Native tests check that an address reproduces each run. */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { journey, pageTest } from "./harness.mjs";
 import { button, dialog, eventually, section, settled, share, started, switchOf, turn } from "./words.mjs";
 
 const COMMIT = { guided: true, calm: true, hash: "#home/two-phase-commit", viewport: { width: 1366, height: 657 } };
@@ -45,7 +45,9 @@ pageTest("the address carries the run, step, view and title to a second tab and 
   await eventually.equal(() => fragment(page), shared.fragment);
 });
 
-pageTest("Present has labels for the back row, steps with a remote, and survives a reload", PROJECTOR, async ({ page, expectAccessible }) => {
+const then = journey("two-phase commit", COMMIT);
+
+then("Present has labels for the back row, steps with a remote, and survives a reload", { viewport: PROJECTOR.viewport }, async ({ page, expectAccessible }) => {
   await button(page, "Present").click();
   await eventually.equal(() => fragment(page), "#home/two-phase-commit/healthy/show");
   await page.reload();
@@ -77,9 +79,9 @@ pageTest("Present has labels for the back row, steps with a remote, and survives
 });
 
 const LONG_TITLE = "Why does nobody decide? ".repeat(5).trim();
-const PHONE = { ...COMMIT, viewport: { width: 390, height: 664 }, hash: `${COMMIT.hash}/scenario=coordinator-crashes/title=${encodeURIComponent(LONG_TITLE)}/show` };
+const PHONE = { viewport: { width: 390, height: 664 }, hash: `${COMMIT.hash}/scenario=coordinator-crashes/title=${encodeURIComponent(LONG_TITLE)}/show` };
 
-pageTest("a long title leaves room for every caption on a phone", PHONE, async ({ page }) => {
+then("a long title leaves room for every caption on a phone", PHONE, async ({ page }) => {
   await page.getByRole("heading", { name: LONG_TITLE }).waitFor();
   for (let step = 0; step < 4; step += 1) {
     await settled(page);
@@ -88,7 +90,7 @@ pageTest("a long title leaves room for every caption on a phone", PHONE, async (
   }
 });
 
-pageTest("Undo returns from a shared address after a reload", COMMIT, async ({ page }) => {
+then("Undo returns from a shared address after a reload", { hash: `${COMMIT.hash}/healthy`, waitFor: ".site-header", viewport: COMMIT.viewport }, async ({ page }) => {
   await switchOf(page, "The network is reliable").click();
   const own = await share(page);
   await page.evaluate((hash) => (location.hash = hash), `${COMMIT.hash}/scenario=abort-alone/title=Why`);
@@ -100,23 +102,8 @@ pageTest("Undo returns from a shared address after a reload", COMMIT, async ({ p
   assert.equal((await share(page)).hash, own.hash);
 });
 
-pageTest("a drawing grows with a large window", { ...PROJECTOR, hash: "#home/drawing" }, async ({ page }) => {
-  await eventually.ok(async () => (await pictureScale(page)) > 1.25);
-  await page.setViewportSize(COMMIT.viewport);
-  await eventually.ok(async () => (await pictureScale(page)) < 1.01);
-});
-
-pageTest("an embedded scenario keeps the address that its host chose", { ...COMMIT, query: "?embed", hash: `${COMMIT.hash}/scenario=coordinator-crashes/title=Why` }, async ({ page, url }) => {
-  await page.getByRole("heading", { name: "Why" }).waitFor();
-  await settled(page);
-  const first = await turn(page);
-  await button(page, "Step").click();
-  await eventually.ok(async () => (await turn(page)) > first);
-  assert.equal(page.url(), url);
-});
-
-pageTest("a script opens the addresses of protocols and drawings", COMMIT, async ({ page }) => {
-  await switchOf(page, "The network is reliable").click();
+then("a script opens the addresses of protocols and drawings", async ({ page }) => {
+  // The step before has changed the run.
   const { hash, link } = await share(page);
   const seen = await page.evaluate(async (link) => {
     const { default: init, Lightcone } = await import(new URL("lightcone.js", location.href).href);
@@ -133,4 +120,19 @@ pageTest("a script opens the addresses of protocols and drawings", COMMIT, async
   assert.equal(seen[0], hash);
   for (const opened of seen.slice(1, 4)) assert.match(opened, /^[0-9a-f]{64}$/);
   assert.match(seen[4], /no protocol "rafts"/);
+});
+
+then("a drawing grows with a large window", { hash: "#home/drawing", waitFor: '.scene h1:not(:text-is("Two-phase commit"))', viewport: PROJECTOR.viewport }, async ({ page }) => {
+  await eventually.ok(async () => (await pictureScale(page)) > 1.25);
+  await page.setViewportSize(COMMIT.viewport);
+  await eventually.ok(async () => (await pictureScale(page)) < 1.01);
+});
+
+pageTest("an embedded scenario keeps the address that its host chose", { ...COMMIT, query: "?embed", hash: `${COMMIT.hash}/scenario=coordinator-crashes/title=Why` }, async ({ page, url }) => {
+  await page.getByRole("heading", { name: "Why" }).waitFor();
+  await settled(page);
+  const first = await turn(page);
+  await button(page, "Step").click();
+  await eventually.ok(async () => (await turn(page)) > first);
+  assert.equal(page.url(), url);
 });

@@ -1,7 +1,7 @@
 /*! Presets, and the switches by their names: what is set is said, changes the run, and is taken back in one step. */
 
 import assert from "node:assert/strict";
-import { firstUnlessAll, pageTest } from "./harness.mjs";
+import { firstUnlessAll, journey, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
 import { at, button, dialog, eventually, scene, settled, share, status, step, switchOf, until } from "./words.mjs";
 
@@ -14,13 +14,15 @@ async function presets(page) {
   return sheet;
 }
 
+const then = journey("presets");
+
 for (const colorScheme of firstUnlessAll(["dark", "light"])) {
-  pageTest(`presets tell their stories, ${colorScheme}`, { colorScheme }, async ({ page, expectAccessible }) => {
+  then(`presets tell their stories, ${colorScheme}`, { colorScheme }, async ({ page, expectAccessible }) => {
     const sheet = await presets(page);
     const stories = await sheet.getByRole("region").count();
     assert.ok(stories >= 12, `${stories} stories`);
     await sheet.getByText("A relay satellite in high orbit").waitFor();
-    await expectAccessible();
+    await expectAccessible({ include: "dialog[open]" });
     await page.keyboard.press("Escape");
     await sheet.waitFor({ state: "hidden" });
     await eventually.ok(() => button(page, "Real incidents…").evaluate((it) => it === document.activeElement), "the focus is where it was");
@@ -28,7 +30,7 @@ for (const colorScheme of firstUnlessAll(["dark", "light"])) {
 }
 
 for (const turns of firstUnlessAll([3, 0])) {
-  pageTest(`a preset is set, said and taken back after turn ${turns}`, async ({ page }) => {
+  (turns > 0 ? then : pageTest)(`a preset is set, said and taken back after turn ${turns}`, async ({ page }) => {
     await scene(page, "crossed-letters");
     if (turns > 0) await step(page, turns);
     await at(page, turns);

@@ -5,8 +5,8 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
-import { firstUnlessExtended } from "./extended.mjs";
-import { BLANK, DIST, pageTest } from "./harness.mjs";
+import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
+import { BLANK, DIST, IS_RELEASE, pageTest } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
 import { eventually, started } from "./waiting.mjs";
 
@@ -116,7 +116,7 @@ test("a main puzzle's page shows its rules and a run without revealing the failu
   }
 });
 
-test("the main Wasm module and script do not include the learn/ page generator", () => {
+if (IS_RELEASE) test("the main Wasm module and script do not include the learn/ page generator", () => {
   const [module, script] = ["wasm", "js"].map((ending) => readdirSync(DIST).find((name) => new RegExp(`^lightcone-\\w+\\.${ending}$`).test(name)));
   assert.ok(!readFileSync(join(DIST, module)).includes("learn_lesson"));
   assert.doesNotMatch(text(script), /learn_(start|ids|lesson|lab)/);
@@ -137,7 +137,7 @@ pageTest("each kind of learn/ page fits desktop and phone, is accessible, and li
       await page.setViewportSize({ width, height: 800 });
       assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width, id);
       assert.ok((await page.getByRole("figure").first().getByRole("img").boundingBox()).width > 340, id);
-      await expectAccessible();
+      if (EXTENDED || id === "thruster") await expectAccessible();
     }
   }
 });

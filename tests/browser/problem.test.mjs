@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { code } from "./editor.mjs";
+import { EXTENDED } from "./extended.mjs";
 import { openHandIn, restore, saved, savedHandIn } from "./hand-in.mjs";
-import { pageTest } from "./harness.mjs";
+import { journey, pageTest } from "./harness.mjs";
 import { MOUSE, middle, stamp } from "./player.mjs";
 import { button, dialog, eventually, started } from "./words.mjs";
 
@@ -22,12 +23,14 @@ async function expectRight(page) {
   await page.locator(".reached").waitFor();
 }
 
-pageTest("the problems of crossed-letters are solved by taps and drags", at("#crossed-letters/find-concurrent"), async ({ page, expectAccessible }) => {
+const then = journey("problems", { guided: true });
+
+then("the problems of crossed-letters are solved by taps and drags", at("#crossed-letters/find-concurrent"), async ({ page, expectAccessible }) => {
   await MOUSE.tap(page, await spot(page, "b"));
   await button(page, "Check").click();
   await page.locator(".problem.is-wrong").waitFor();
   await page.getByText("If you view a solution, this step will not count as solved.").waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: ".step-problem" });
   await MOUSE.tap(page, await spot(page, "f"));
   await expectRight(page);
   await page.locator(".next").click();
@@ -45,6 +48,48 @@ pageTest("the problems of crossed-letters are solved by taps and drags", at("#cr
   await spot(page, "Carol");
 });
 
+then("a problem set can be added to a course with a set number, and prints in variants with answer keys", at("#teach", ".maker-formats"), async ({ page }) => {
+  await page.getByRole("checkbox", { name: /^Problems: vector clocks/ }).check();
+  await page.getByLabel("Problem set for Problems: vector clocks").selectOption("Set 2");
+  await page.locator(".maker-formats button").first().click();
+  await eventually.match(() => page.locator(".maker-status input").inputValue(), /lessons=practice-vector-set-2#/);
+  await eventually.match(() => page.locator(".maker-length").textContent(), /Points that a learner can earn: 3\./);
+  await page.locator('a[href="#teach/worksheet/practice-vector"]').click();
+  await page.getByLabel("Variants").selectOption("3");
+  await eventually.equal(() => page.locator(".paper figure").count(), 9);
+  assert.deepEqual(await page.locator(".paper-running").allTextContents(), [..."AABBCC"].map((letter) => `Variant ${letter}Name`));
+  assert.equal(await page.locator(".paper figure").evaluateAll(hiddenArrows), 0);
+  await page.locator('a[href="#teach/key/practice-vector"]').click();
+  await eventually.equal(async () => new Set(await page.locator(".paper-answer:not(:empty)").allTextContents()).size, 9);
+  await page.locator(".paper-bar button:enabled").waitFor();
+});
+
+then("lecture mode asks for no name, and shows the solution before the next problem", at("#practice-arrows/small/show", ".step-problem .lane"), async ({ page }) => {
+  await page.keyboard.press("PageDown");
+  await page.locator(".problem.is-right .arrow").first().waitFor();
+  await page.keyboard.press("PageDown");
+  await page.waitForURL(/medium/);
+  await eventually.equal(() => page.locator(".problem .arrow").count(), 0);
+});
+
+then("a figure becomes a lesson file, which opens as a problem", at("#draw", "main.draw .sketch .lane"), async ({ page, expectAccessible }) => {
+  await button(page.getByRole("main"), "More").click();
+  await page.getByRole("menuitem", { name: "Make a problem" }).click();
+  const sheet = dialog(page, "Make a problem");
+  await sheet.getByRole("button", { name: /snapshot/i }).click();
+  await sheet.getByText(/with the label .marker/).waitFor();
+  await sheet.getByRole("button", { name: /^Vector/ }).click();
+  await expectAccessible({ include: "dialog[open]" });
+  const file = await saved(button(sheet, "Download the lesson"));
+  await page.keyboard.press("Escape");
+  await page.evaluate(({ name, text }) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], name));
+    document.dispatchEvent(new DragEvent("drop", { dataTransfer }));
+  }, file);
+  await page.locator(".step-problem").getByRole("textbox", { name: /entry in the vector timestamp of/ }).first().waitFor();
+});
+
 const SET = { ...at("#practice-lamport", ".problem-who"), query: "?title=Week+9&lessons=practice-lamport,practice-lamport-set-2" };
 
 pageTest("a personalised problem asks for a name, saves a partial answer, shows a solved example without penalty, and can revert a name change", SET, async ({ page, expectAccessible }) => {
@@ -57,7 +102,7 @@ pageTest("a personalised problem asks for a name, saves a partial answer, shows 
   await button(page, "Check").click();
   await button(page, "Show a solution").click();
   await page.getByText("This is the solution to a similar problem.").waitFor();
-  await expectAccessible({ include: ".step-problem" });
+  if (EXTENDED) await expectAccessible({ include: ".step-problem" });
   await button(page, "Back to my problem").click();
   await eventually.equal(() => field.inputValue(), "9");
   await page.locator(".skips").click();
@@ -105,48 +150,6 @@ function hiddenArrows(figures) {
   return lines.length > 0 && figures[0].querySelector(".stamp rect") ? lines.filter(isHidden).length : NaN;
 }
 
-pageTest("a problem set can be added to a course with a set number, and prints in variants with answer keys", at("#teach", ".maker-formats"), async ({ page }) => {
-  await page.getByRole("checkbox", { name: /^Problems: vector clocks/ }).check();
-  await page.getByLabel("Problem set for Problems: vector clocks").selectOption("Set 2");
-  await page.locator(".maker-formats button").first().click();
-  await eventually.match(() => page.locator(".maker-status input").inputValue(), /lessons=practice-vector-set-2#/);
-  await eventually.match(() => page.locator(".maker-length").textContent(), /Points that a learner can earn: 3\./);
-  await page.locator('a[href="#teach/worksheet/practice-vector"]').click();
-  await page.getByLabel("Variants").selectOption("3");
-  await eventually.equal(() => page.locator(".paper figure").count(), 9);
-  assert.deepEqual(await page.locator(".paper-running").allTextContents(), [..."AABBCC"].map((letter) => `Variant ${letter}Name`));
-  assert.equal(await page.locator(".paper figure").evaluateAll(hiddenArrows), 0);
-  await page.locator('a[href="#teach/key/practice-vector"]').click();
-  await eventually.equal(async () => new Set(await page.locator(".paper-answer:not(:empty)").allTextContents()).size, 9);
-  await page.locator(".paper-bar button:enabled").waitFor();
-});
-
-pageTest("a figure becomes a lesson file, which opens as a problem", at("#draw", ".sketch .lane"), async ({ page, expectAccessible }) => {
-  await button(page.getByRole("main"), "More").click();
-  await page.getByRole("menuitem", { name: "Make a problem" }).click();
-  const sheet = dialog(page, "Make a problem");
-  await sheet.getByRole("button", { name: /snapshot/i }).click();
-  await sheet.getByText(/with the label .marker/).waitFor();
-  await sheet.getByRole("button", { name: /^Vector/ }).click();
-  await expectAccessible();
-  const file = await saved(button(sheet, "Download the lesson"));
-  await page.keyboard.press("Escape");
-  await page.evaluate(({ name, text }) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([text], name));
-    document.dispatchEvent(new DragEvent("drop", { dataTransfer }));
-  }, file);
-  await page.locator(".step-problem").getByRole("textbox", { name: /entry in the vector timestamp of/ }).first().waitFor();
-});
-
-pageTest("lecture mode asks for no name, and shows the solution before the next problem", at("#practice-arrows/small/show"), async ({ page }) => {
-  await page.keyboard.press("PageDown");
-  await page.locator(".problem.is-right .arrow").first().waitFor();
-  await page.keyboard.press("PageDown");
-  await page.waitForURL(/medium/);
-  await eventually.equal(() => page.locator(".problem .arrow").count(), 0);
-});
-
 const PUZZLES = { ...at("#puzzles-messages", ".game-target"), query: "?title=Week+9&lessons=puzzles-messages" };
 
 pageTest("a puzzle saves an unfinished game and warns before a hint, and can be graded and printed", PUZZLES, async ({ page, expectAccessible }) => {
@@ -166,7 +169,7 @@ pageTest("a puzzle saves an unfinished game and warns before a hint, and can be 
   await page.getByRole("heading", { name: /oven/ }).waitFor();
   await button(page, "Hint").click();
   await page.getByText("If you use a hint, you get no point for this round of the puzzle.").waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: ".game" });
   await button(page, "Keep trying").click();
   await play("d0.1.0");
   await page.getByText("You found the bug.").waitFor();

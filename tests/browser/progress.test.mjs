@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { CLI, pageTest } from "./harness.mjs";
+import { CLI, journey, pageTest } from "./harness.mjs";
 import { FINGER, middle } from "./player.mjs";
 import { outOfSight } from "./sight.mjs";
 import { started } from "./waiting.mjs";
@@ -30,7 +30,9 @@ pageTest("a double tap on Next advances once", { ...PHONE, beats: true, hash: "#
   await page.waitForURL(/#five-outcomes\/clock$/);
 });
 
-pageTest("a double click on Next advances once, but every key press advances", { guided: true, hash: "#five-outcomes/fallacy" }, async ({ page }) => {
+const then = journey("with a mouse", { guided: true });
+
+then("a double click on Next advances once, but every key press advances", { hash: "#five-outcomes/fallacy" }, async ({ page }) => {
   await button(page, "Next").dblclick({ delay: 90 });
   await settled(page);
   assert.match(page.url(), /#five-outcomes\/clock$/);
@@ -40,13 +42,41 @@ pageTest("a double click on Next advances once, but every key press advances", {
   }
 });
 
-pageTest("a reload keeps a task's switches", { ...PHONE, hash: "#fallacies/wasted-bill" }, async ({ page }) => {
-  const toggle = page.locator(".flips").getByRole("switch").first();
-  await toggle.tap();
-  await eventually.equal(() => toggle.getAttribute("aria-checked"), "false");
+then("Share offers only the step's address until the question is answered", { hash: "#five-outcomes/fallacy", waitFor: '#step-heading:has-text("Which fallacy")' }, async ({ page }) => {
+  const shared = async () => {
+    await button(page, "More").click();
+    await page.getByRole("menuitem", { name: "Share" }).click();
+    await page.getByLabel("Link to this step").waitFor();
+    const texts = await page.locator("#share textarea").evaluateAll((all) => all.map((it) => it.value));
+    await page.keyboard.press("Escape");
+    return texts.flatMap((text) => text.match(/#[^"\s]+/g) ?? []);
+  };
+  await page.locator("button.answer").first().waitFor();
+  assert.deepEqual(await shared(), ["#five-outcomes/fallacy", "#five-outcomes/fallacy"]);
+  await button(page, "The network is homogeneous").click();
+  await page.locator(".said.is-right").waitFor();
+  assert.match((await shared())[0], /^#v2:/);
+});
+
+then("a question that hides something offers no other view, and a lecture that opens one records it", { hash: "#constellation/who-knew", waitFor: '#step-heading:has-text("Vega has seen debris")' }, async ({ page }) => {
+  await page.locator("button.answer").first().waitFor();
+  await page.keyboard.press("t");
+  await settled(page);
+  assert.equal(await page.locator(".stage-switches button:visible").count(), 0);
+  await page.evaluate(() => (location.hash = "#constellation/who-knew/show"));
+  await button(page, "Diagram").waitFor();
+  assert.equal(await stored(page, "first-constellation/who-knew"), undefined);
+  await page.keyboard.press("t");
+  await eventually.equal(() => stored(page, "first-constellation/who-knew"), "shown");
+});
+
+then("a practice problem whose answer was shown does not count after a reload", { hash: "#practice/lamport/22/small", waitFor: ".problem .lane" }, async ({ page }) => {
+  await button(page, "Answer").click();
   await page.reload();
   await started(page);
-  await eventually.equal(() => toggle.getAttribute("aria-checked"), "false");
+  await solveLamport(page, 22);
+  assert.equal(await stored(page, "practised-lamport"), undefined);
+  await page.getByText(/^You have seen the answer to this problem/).waitFor();
 });
 
 pageTest("a wrong answer in a second tab leaves a completed question completed", { guided: true, fresh: true, hash: "#stopwatch/ping" }, async ({ page, another }) => {
@@ -64,22 +94,6 @@ pageTest("a wrong answer in a second tab leaves a completed question completed",
   assert.deepEqual(await records(), completed);
 });
 
-pageTest("Share offers only the step's address until the question is answered", { guided: true, hash: "#five-outcomes/fallacy", reducedMotion: "reduce" }, async ({ page }) => {
-  const shared = async () => {
-    await button(page, "More").click();
-    await page.getByRole("menuitem", { name: "Share" }).click();
-    await page.getByLabel("Link to this step").waitFor();
-    const texts = await page.locator("#share textarea").evaluateAll((all) => all.map((it) => it.value));
-    await page.keyboard.press("Escape");
-    return texts.flatMap((text) => text.match(/#[^"\s]+/g) ?? []);
-  };
-  await page.locator("button.answer").first().waitFor();
-  assert.deepEqual(await shared(), ["#five-outcomes/fallacy", "#five-outcomes/fallacy"]);
-  await button(page, "The network is homogeneous").click();
-  await page.locator(".said.is-right").waitFor();
-  assert.match((await shared())[0], /^#v2:/);
-});
-
 /** Types the right answer to the small Lamport problem with this seed, and has it checked. */
 async function solveLamport(page, seed) {
   const { answer } = JSON.parse(spawnSync(CLI, ["practice", "lamport", "--seed", `${seed}`, "--size", "small", "--json"], { encoding: "utf8" }).stdout);
@@ -88,15 +102,6 @@ async function solveLamport(page, seed) {
   await button(page, "Check").click();
   await page.locator(".problem.is-right").waitFor();
 }
-
-pageTest("a practice problem whose answer was shown does not count after a reload", { hash: "#practice/lamport/22/small", waitFor: ".problem" }, async ({ page }) => {
-  await button(page, "Answer").click();
-  await page.reload();
-  await started(page);
-  await solveLamport(page, 22);
-  assert.equal(await stored(page, "practised-lamport"), undefined);
-  await page.getByText(/^You have seen the answer to this problem/).waitFor();
-});
 
 pageTest("a solved practice problem reopens with its verdict, also in another tab", { fresh: true, hash: "#practice/lamport/23/small", waitFor: ".problem" }, async ({ page, another }) => {
   await solveLamport(page, 23);
@@ -107,19 +112,9 @@ pageTest("a solved practice problem reopens with its verdict, also in another ta
   }
 });
 
-pageTest("a question that hides something offers no other view, and a lecture that opens one records it", { guided: true, hash: "#constellation/who-knew" }, async ({ page }) => {
-  await page.locator("button.answer").first().waitFor();
-  await page.keyboard.press("t");
-  await settled(page);
-  assert.equal(await page.locator(".stage-switches button:visible").count(), 0);
-  await page.evaluate(() => (location.hash = "#constellation/who-knew/show"));
-  await button(page, "Diagram").waitFor();
-  assert.equal(await stored(page, "first-constellation/who-knew"), undefined);
-  await page.keyboard.press("t");
-  await eventually.equal(() => stored(page, "first-constellation/who-knew"), "shown");
-});
+const onPhone = journey("on a phone", PHONE);
 
-pageTest("a hint and the explanation of a goal scroll into view", { ...PHONE, hash: "#fallacies/long-wait" }, async ({ page }) => {
+onPhone("a hint and the explanation of a goal scroll into view", { hash: "#fallacies/long-wait" }, async ({ page }) => {
   const hidden = async (selector) => JSON.stringify(await outOfSight(page, [selector]));
   await page.getByRole("switch", { name: "Latency is zero" }).tap();
   await button(page, "Give me a hint").tap();
@@ -127,4 +122,13 @@ pageTest("a hint and the explanation of a goal scroll into view", { ...PHONE, ha
   await page.getByRole("switch", { name: "Bandwidth is infinite" }).tap();
   await page.getByText("Goal reached").first().waitFor();
   await eventually.equal(() => page.evaluate(() => scrollY), 0);
+});
+
+onPhone("a reload keeps a task's switches", { hash: "#fallacies/wasted-bill", waitFor: '#step-heading:has-text("Make a message cost money")' }, async ({ page }) => {
+  const toggle = page.locator(".flips").getByRole("switch").first();
+  await toggle.tap();
+  await eventually.equal(() => toggle.getAttribute("aria-checked"), "false");
+  await page.reload();
+  await started(page);
+  await eventually.equal(() => toggle.getAttribute("aria-checked"), "false");
 });

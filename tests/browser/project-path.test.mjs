@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { code } from "./editor.mjs";
 import { EXTENDED } from "./extended.mjs";
-import { BLANK, pageTest } from "./harness.mjs";
+import { BLANK, journey, pageTest } from "./harness.mjs";
 import { LAPTOP, PHONE } from "./sight.mjs";
 import { GAP } from "./solutions.mjs";
 import { button, choice, dialog, eventually, started } from "./words.mjs";
@@ -61,7 +61,9 @@ for (const isPlain of [false, true]) {
   });
 }
 
-pageTest("an exercise returns to the lesson that linked to it, but the path opens it over the Lab", { guided: true, hash: "#constellation/summary" }, async ({ page }) => {
+const then = journey("closing an exercise", { guided: true });
+
+then("an exercise returns to the lesson that linked to it, but the path opens it over the Lab", { hash: "#constellation/summary" }, async ({ page }) => {
   await button(page, "Next").click();
   await opened(page, "lamport");
   await page.locator(".is-debris").waitFor();
@@ -75,7 +77,7 @@ pageTest("an exercise returns to the lesson that linked to it, but the path open
   await page.waitForURL(/#constellation\/summary$/);
 });
 
-pageTest("an exercise that the map opened returns to the map, also after a reload", { guided: true, hash: "#course", waitFor: ".module" }, async ({ page }) => {
+then("an exercise that the map opened returns to the map, also after a reload", { hash: "#course", waitFor: ".module" }, async ({ page }) => {
   for (const reloads of [false, true]) {
     await page.locator('.module a[href="#write=lamport"]').click();
     await opened(page, "lamport");
@@ -122,7 +124,7 @@ pageTest("skipped and revealed exercises lead on to Hand in, and do not count", 
   await page.getByText("Rust exercises passed: 0 of 3").waitFor();
   await page.getByRole("link", { name: "Revisit the question" }).waitFor();
   await inView(button(page, "Hand in"));
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await button(page, "Hand in").click();
   await dialog(page, "Hand in").waitFor();
 });

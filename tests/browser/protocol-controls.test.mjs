@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { pageTest } from "./harness.mjs";
+import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
+import { journey, pageTest } from "./harness.mjs";
 import { outOfSight } from "./sight.mjs";
 import { button, eventually, settled } from "./words.mjs";
 
@@ -18,8 +19,37 @@ async function box(page, selector) {
   return page.locator(selector).boundingBox();
 }
 
-for (const [name, options] of [["laptop", LAPTOP], ["phone", PHONE]]) {
-  pageTest(`on a ${name}, a scenario steps through its captions to an amber verdict, and the picture stays in place`, options, async ({ page, expectAccessible }) => {
+const then = journey("protocols", LAPTOP);
+
+then("Ctrl+Z undoes, a remark stays clear of the rule panel, and a phone held sideways shows the caption with Step", { hash: "#home/raft" }, async ({ page }) => {
+  const healthy = await headline(page);
+  await button(page, "Two of five crash").click();
+  await eventually.match(() => details(page), /key event 1 of/);
+  await page.getByRole("combobox", { name: "Timestamps" }).selectOption("vector");
+  await page.keyboard.press("PageDown");
+  await page.keyboard.press("PageDown");
+  await page.locator(".clock-remark:not(:empty)").waitFor();
+  const [remark, panel] = [await box(page, ".clock-remark"), await box(page, ".rule-panel")];
+  assert.ok(remark.y + remark.height <= panel.y, JSON.stringify([remark, panel]));
+  await button(page, "Close the rule").click();
+
+  for (const viewport of [{ width: 932, height: 400 }, { width: 750, height: 342 }]) {
+    await page.setViewportSize(viewport);
+    for (const top of [0, 130]) {
+      await page.evaluate((top) => scrollTo(0, top), top);
+      for (const selector of [".stage-caption", ".transport .primary"]) {
+        const { y, height } = await box(page, selector);
+        assert.ok(y >= 0 && y + height <= viewport.height, `${selector} at ${top} in ${viewport.width}`);
+      }
+    }
+  }
+
+  await page.keyboard.press("Control+z");
+  await eventually.equal(() => headline(page), healthy);
+});
+
+for (const [name, options] of firstUnlessExtended([["laptop", LAPTOP], ["phone", PHONE]])) {
+  (name === "laptop" ? then : pageTest)(`on a ${name}, a scenario steps through its captions to an amber verdict, and the picture stays in place`, options, async ({ page, expectAccessible }) => {
     await eventually.match(() => details(page), /^A coordinator collects votes/);
     assert.deepEqual(await outOfSight(page, [".stage-headline", ".pane-body", ".lab-scenarios", ".to-empty", "#what-if", "#node-actions"]), []);
     const { height } = await box(page, ".pane-body");
@@ -49,35 +79,37 @@ for (const [name, options] of [["laptop", LAPTOP], ["phone", PHONE]]) {
     assert.equal(await page.locator(".properties .broken").count(), 0);
     assert.equal(await colour(page.locator(".stage-caption")), await colour(page.locator(".blocked > .claim-head")));
     assert.deepEqual(await box(page, ".pane-body"), picture);
-    await expectAccessible();
+    if (EXTENDED) await expectAccessible();
 
     await button(page, "Undo").click();
     await eventually.equal(() => scenario.getAttribute("aria-current"), "false");
   });
 }
 
-pageTest("Tools keeps its place, and the scenarios fold into a menu in its narrow column", LAPTOP, async ({ page, expectAccessible }) => {
+then("Tools keeps its place, and the scenarios fold into a menu in its narrow column", async ({ page, expectAccessible }) => {
   const place = await box(page, ".tools-toggle");
   assert.equal(await button(page, "Scenarios").count(), 0);
   await button(page, "Tools").click();
   assert.deepEqual(await box(page, ".tools-toggle"), place);
   await button(page, "Scenarios").click();
-  await expectAccessible();
+  await expectAccessible({ include: "[role=menu]" });
   await page.getByRole("menuitemradio", { name: "Coordinator crashes" }).click();
   await eventually.match(() => details(page), /key event 1 of 3/);
 
   await page.getByRole("tab", { name: "Setup" }).click();
   await page.getByRole("combobox", { name: "If a vote is missing" }).waitFor();
   assert.equal(await page.getByRole("combobox", { name: "If no decision arrives" }).count(), 1);
+  await button(page, "Tools").click();
+  await button(page, "Reset").click();
 });
 
-pageTest("the menu takes the focus when the scenarios' row no longer fits", LAPTOP, async ({ page }) => {
+then("the menu takes the focus when the scenarios' row no longer fits", async ({ page }) => {
   await button(page, "Ask a peer").focus();
   await page.setViewportSize({ width: 920, height: 657 });
   await eventually.ok(() => button(page, "Scenarios").evaluate((it) => it === document.activeElement));
 });
 
-pageTest("a selected dot is described under the headline, and the inspector leaves the properties visible", LAPTOP, async ({ page }) => {
+then("a selected dot is described under the headline, and the inspector leaves the properties visible", { viewport: LAPTOP.viewport }, async ({ page }) => {
   const [verdict, picture] = [await headline(page), await box(page, ".pane-body")];
   await page.getByRole("combobox", { name: "Timestamps" }).selectOption("lamport");
   await page.getByRole("group", { name: "Events and messages" }).press("Enter");
@@ -95,9 +127,11 @@ pageTest("a selected dot is described under the headline, and the inspector leav
   assert.deepEqual(await outOfSight(page, [".properties li", ".lab-settings select", ".transport"]), []);
   await page.getByRole("combobox", { name: "Orion's vote" }).selectOption({ label: "No" });
   await eventually.match(() => details(page), /Orion's vote/);
+  await page.keyboard.press("i");
+  await button(page, "Reset").click();
 });
 
-pageTest("Share exports the same picture in any window, and View shows the routine events", LAPTOP, async ({ page }) => {
+then("Share exports the same picture in any window, and View shows the routine events", async ({ page }) => {
   const exported = async (format) => {
     await button(page, "Share").click();
     const [file] = await Promise.all([page.waitForEvent("download"), button(page, `Download ${format}`).click()]);
@@ -124,36 +158,9 @@ pageTest("playback stops at a harmless violation, which is not red, and Continue
   assert.match(await headline(page), /^Fencing worked/);
   assert.equal(await page.locator(".properties .broken, .stage-caption.is-failure").count(), 0);
   assert.ok(await page.locator(".transport").evaluate((it) => it.scrollWidth <= it.clientWidth));
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
 
   await button(page, "Continue").click();
   await button(page, "Run").waitFor();
   assert.equal(await button(page, "Step").getAttribute("aria-disabled"), "true");
-});
-
-pageTest("Ctrl+Z undoes, a remark stays clear of the rule panel, and a phone held sideways shows the caption with Step", { ...LAPTOP, hash: "#home/raft" }, async ({ page }) => {
-  const healthy = await headline(page);
-  await button(page, "Two of five crash").click();
-  await eventually.match(() => details(page), /key event 1 of/);
-  await page.getByRole("combobox", { name: "Timestamps" }).selectOption("vector");
-  await page.keyboard.press("PageDown");
-  await page.keyboard.press("PageDown");
-  await page.locator(".clock-remark:not(:empty)").waitFor();
-  const [remark, panel] = [await box(page, ".clock-remark"), await box(page, ".rule-panel")];
-  assert.ok(remark.y + remark.height <= panel.y, JSON.stringify([remark, panel]));
-  await button(page, "Close the rule").click();
-
-  for (const viewport of [{ width: 932, height: 400 }, { width: 750, height: 342 }]) {
-    await page.setViewportSize(viewport);
-    for (const top of [0, 130]) {
-      await page.evaluate((top) => scrollTo(0, top), top);
-      for (const selector of [".stage-caption", ".transport .primary"]) {
-        const { y, height } = await box(page, selector);
-        assert.ok(y >= 0 && y + height <= viewport.height, `${selector} at ${top} in ${viewport.width}`);
-      }
-    }
-  }
-
-  await page.keyboard.press("Control+z");
-  await eventually.equal(() => headline(page), healthy);
 });

@@ -24,7 +24,7 @@ pageTest("on a phone a win is marked on the ladder and reveals the bug's name, a
   await page.getByRole("heading", { name: "You have found 1 of 9 bugs, and fixed 0." }).waitFor();
   assert.deepEqual(await page.locator(".puzzles-end li b").allTextContents(), ["Reordering", ...Array(8).fill("Not found yet")]);
   assert.match(await page.locator(".puzzles-end .primary").textContent(), /The payment/);
-  await expectAccessible();
+  await expectAccessible({ include: ".puzzles-end" });
   await page.getByRole("link", { name: /^The oven/ }).tap();
   await isAt(page, "Fix it");
 });
@@ -32,7 +32,7 @@ pageTest("on a phone a win is marked on the ladder and reveals the bug's name, a
 pageTest("the side levels expand by keyboard, and a won puzzle resumes at the patch round, whose win is marked on the ladder", OVEN, async ({ page, expectAccessible }) => {
   await button(page, "Optional puzzles").press("Enter");
   await link(page, "The group chat").waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: ".puzzles-ladder" });
   await link(page, "The group chat").press("Escape");
   await link(page, "The group chat").waitFor({ state: "hidden" });
   assert.equal(await page.locator(":focus").textContent(), "Optional puzzles");

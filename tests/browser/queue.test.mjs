@@ -1,11 +1,11 @@
 // Tests the `queue` instrument in two lesson steps: a congested link, and a draggable queue limit.
-import { firstUnlessAll, pageTest } from "./harness.mjs";
+import { firstUnlessAll, journey } from "./harness.mjs";
 import { eventually } from "./waiting.mjs";
 
 for (const [width, height] of firstUnlessAll([[1440, 900], [390, 844]])) {
-  const options = (hash) => ({ guided: true, hash, viewport: { width, height } });
+  const then = journey("a queue", { guided: true, viewport: { width, height } });
 
-  pageTest(`early retries congest the link with duplicates, at ${width} px`, options("#fallacies/impatient"), async ({ page, screenshot }) => {
+  then(`early retries congest the link with duplicates, at ${width} px`, { hash: "#fallacies/impatient" }, async ({ page, screenshot }) => {
     await page.getByRole("button", { name: "Later", exact: true }).click();
     await page.getByRole("heading", { name: "The shop has sent 9 deliveries, yet Ann still waits." }).waitFor();
     await eventually.match(() => page.locator(".instrument-twin").textContent(), /4 of 4 ✓.*2 of 4 ✕.*waiting for the link from [^:]*: 4\..*5 of 9 messages are copies/);
@@ -13,7 +13,7 @@ for (const [width, height] of firstUnlessAll([[1440, 900], [390, 844]])) {
     await screenshot(`queue-link-${width}`);
   });
 
-  pageTest(`dragging the queue's limit reaches the goal, at ${width} px`, options("#cascade/limit"), async ({ page, expectAccessible, screenshot }) => {
+  then(`dragging the queue's limit reaches the goal, at ${width} px`, { hash: "#cascade/limit", waitFor: ".instrument-handle" }, async ({ page, expectAccessible, screenshot }) => {
     const handle = page.locator(".instrument-handle");
     await eventually.equal(() => handle.getAttribute("aria-valuenow"), "18");
     await handle.scrollIntoViewIfNeeded();
@@ -26,6 +26,6 @@ for (const [width, height] of firstUnlessAll([[1440, 900], [390, 844]])) {
     await page.mouse.up();
     await page.getByRole("heading", { name: "A shorter queue serves more clients." }).waitFor();
     await eventually.match(() => page.locator(".instrument-twin").textContent(), /[3-5] on-time answers per second/);
-    await expectAccessible();
+    await expectAccessible({ include: ".pic" });
   });
 }

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { firstUnlessExtended } from "./extended.mjs";
 import { openHandIn, savedBackup } from "./hand-in.mjs";
-import { BLANK, pageTest } from "./harness.mjs";
+import { BLANK, journey, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
 import { eventually } from "./words.mjs";
 
@@ -37,16 +37,19 @@ pageTest("the link to each ready course lists its lessons", { guided: true, ...B
   }
 });
 
-pageTest("stored work on the ready course is saved again", { ...STORED, query: lines("course-links.txt")[0] }, async ({ page }) => {
+const then = journey("stored data", { ...STORED, query: lines("course-links.txt")[0] });
+
+then("stored work on the ready course is saved again", async ({ page }) => {
   const { text } = await savedBackup(await openHandIn(page));
   // The format's version and the learner's current step may differ.
   const [written, released] = [text, fixture("page.hand-in.txt")].map((file) => file.replaceAll("- >", "- ").split("\n").slice(1));
   // A lesson that the learner has not begun counts in its newest edition.
   const isExpected = (/** @type {string} */ line) => !line.startsWith("edition ") || released.includes(`lesson ${line.split(" ")[1]}`);
   assert.deepEqual(released.filter((line) => isExpected(line) && !written.includes(line)), []);
+  await page.keyboard.press("Escape");
 });
 
-pageTest("the Lab's stored ticks and a pasted diagram open", { ...STORED, hash: "#home/debris" }, async ({ page }) => {
+then("the Lab's stored ticks and a pasted diagram open", { hash: "#home/debris" }, async ({ page }) => {
   await eventually.equal(() => page.locator(".debris-tick:not([hidden])").count(), 8);
   await go(page, "#draw");
   await sketch.openSource(page);

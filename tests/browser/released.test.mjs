@@ -13,7 +13,7 @@ import { fileURLToPath } from "node:url";
 import { strFromU8, unzipSync } from "fflate";
 import { code } from "./editor.mjs";
 import { answer, openHandIn, savedBackup, savedHandIn } from "./hand-in.mjs";
-import { ALL, BLANK, CLI, DIST, pageTest } from "./harness.mjs";
+import { ALL, BLANK, CLI, DIST, journey, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
 import { MOUNT } from "./serve.mjs";
 import { at, button, choice, eventually, section, share, started, until } from "./words.mjs";
@@ -113,12 +113,6 @@ async function useClass({ acts, links }) {
 
 const COURSE = `<!doctype html><meta charset="utf-8"><title>Week 3</title><link rel="icon" href="data:,"><main>Week 3</main>`;
 
-pageTest("the JavaScript API returns the same results as the release", async ({ page }) => {
-  const acts = lines("a87a7fd8/tape.txt").slice(1).map((row) => JSON.parse(row));
-  const links = ["a3efe764", "a87a7fd8"].map((release) => stored(`${release}/links.txt`, 2).text);
-  assertContains(await page.evaluate(useClass, { acts, links }), JSON.parse(fixture("a87a7fd8/script.json")), "script");
-});
-
 const HOST = `${COURSE}<script>told = []; addEventListener("message", ({ data }) => told.push(data.lightcone));</script>
 <iframe src="${MOUNT}?embed#thruster/2" width="760" height="460"></iframe>`;
 
@@ -135,8 +129,25 @@ pageTest("a frame sends the released messages to its host page", { html: HOST, r
 
 const RECORDED = stored("a87a7fd8/links.txt", 0);
 
-pageTest("a step URL that includes a recorded run opens that run in the Lab", { hash: `#thruster/3/${RECORDED.text.slice(1)}` }, async ({ page }) => {
+const then = journey("a released link", { hash: `#thruster/3/${RECORDED.text.slice(1)}` });
+
+then("a step URL that includes a recorded run opens that run in the Lab", async ({ page }) => {
   await expectState(page, RECORDED);
+});
+
+then("the JavaScript API returns the same results as the release", async ({ page }) => {
+  const acts = lines("a87a7fd8/tape.txt").slice(1).map((row) => JSON.parse(row));
+  const links = ["a3efe764", "a87a7fd8"].map((release) => stored(`${release}/links.txt`, 2).text);
+  assertContains(await page.evaluate(useClass, { acts, links }), JSON.parse(fixture("a87a7fd8/script.json")), "script");
+});
+
+then("the JavaScript API reports when a link's run has changed", async ({ page }) => {
+  const links = [lines("a3efe764/changed-links.txt")[0], stored("a3efe764/links.txt", 5).text, "thruster"];
+  const differs = await page.evaluate(async (links) => {
+    const { Lightcone } = await import(new URL("lightcone.js", globalThis.location.href).href);
+    return links.map((link) => new Lightcone(link).linkDiffers);
+  }, links);
+  assert.deepEqual(differs, [true, false, false]);
 });
 
 const SESSION = stored("a87a7fd8/sessions.txt", 2);
@@ -192,15 +203,6 @@ pageTest("a stored figure opens", profile({ figure: FIGURE, form: "lab" }), asyn
   await eventually.equal(() => sketch.source(page), FIGURE);
 });
 
-pageTest("the JavaScript API reports when a link's run has changed", async ({ page }) => {
-  const links = [lines("a3efe764/changed-links.txt")[0], stored("a3efe764/links.txt", 5).text, "thruster"];
-  const differs = await page.evaluate(async (links) => {
-    const { Lightcone } = await import(new URL("lightcone.js", globalThis.location.href).href);
-    return links.map((link) => new Lightcone(link).linkDiffers);
-  }, links);
-  assert.deepEqual(differs, [true, false, false]);
-});
-
 /** A first-release session of `cascade`, whose default load has since changed. */
 const FIRST_SESSION = stored("a3efe764/sessions.txt", 5);
 
@@ -240,7 +242,9 @@ function assertHasLesson(text, release, id) {
   assert.equal(steps(text), steps(released));
 }
 
-pageTest("dropped lessons open, and their progress and evidence are handed in", profile(STORED, { hash: "#course" }), async ({ page }) => {
+const withStored = journey("release 9f2a4489", profile(STORED, { hash: "#course" }));
+
+withStored("dropped lessons open, and their progress and evidence are handed in", async ({ page }) => {
   // Open the lesson by its title, since its id `lab` may clash with a built-in route.
   await page.getByRole("link", { name: /The first lab.*done/ }).click();
   await page.getByRole("heading", { name: "Could Bob's doubt have caused Carol's order?" }).waitFor();
@@ -248,6 +252,25 @@ pageTest("dropped lessons open, and their progress and evidence are handed in", 
   for (const id of ["counter", "rumour", "week-1"]) assertHasLesson(text, "9f2a4489", id);
   assert.match(text, /^name Ada Lovelace$/m);
   assert.ok(text.includes(HAND_IN.slice(HAND_IN.indexOf("\nprogram "), HAND_IN.lastIndexOf("end\n"))), text);
+  await page.keyboard.press("Escape");
+});
+
+withStored("stored sandbox programs and a released sandbox link still open", async ({ page }) => {
+  const drafts = Object.keys(STORED).filter((name) => name.startsWith("program-"));
+  const texts = drafts.map((name) => STORED[name].split("\n").slice(2).join("\n"));
+  assert.equal(texts.length, 3);
+  const shows = (text) => until(async () => (await code(page).text()) === text, text);
+  const [hash, file, link] = lines("9f2a4489/program-links.txt")[0].split(" ");
+  await page.evaluate((link) => (location.hash = link), link);
+  await shows(fixture(`9f2a4489/${file}`));
+  await button(page, "Share").click();
+  await until(async () => hash.startsWith((await page.locator("#trace-hash").innerText()).replaceAll(" ", "") || "none"), hash);
+  await page.keyboard.press("Escape");
+  for (const text of texts) {
+    await button(page, "Your programs").click();
+    await page.getByRole("menuitem", { name: /^\/\/ (.*)/.exec(text)[1] }).click();
+    await shows(text);
+  }
 });
 
 const TITLE = "Week 3: Q&A, größer";
@@ -344,24 +367,6 @@ pageTest("a moved step keeps its old URLs and its answer, and work on a retired 
   assert.match(text, /^lesson constellation\n(- .*\n)*- >?crash\+ answer 1$/m);
   assert.match(await item("progress-clock-sync"), /^>count\+ .* \| .*hearsay\+/);
   assert.equal(await item("evidence-clock-sync/hearsay"), GONE["evidence-clock-sync/hearsay"]);
-});
-
-pageTest("stored sandbox programs and a released sandbox link still open", profile(STORED, { hash: "#course" }), async ({ page }) => {
-  const drafts = Object.keys(STORED).filter((name) => name.startsWith("program-"));
-  const texts = drafts.map((name) => STORED[name].split("\n").slice(2).join("\n"));
-  assert.equal(texts.length, 3);
-  const shows = (text) => until(async () => (await code(page).text()) === text, text);
-  const [hash, file, link] = lines("9f2a4489/program-links.txt")[0].split(" ");
-  await page.evaluate((link) => (location.hash = link), link);
-  await shows(fixture(`9f2a4489/${file}`));
-  await button(page, "Share").click();
-  await until(async () => hash.startsWith((await page.locator("#trace-hash").innerText()).replaceAll(" ", "") || "none"), hash);
-  await page.keyboard.press("Escape");
-  for (const text of texts) {
-    await button(page, "Your programs").click();
-    await page.getByRole("menuitem", { name: /^\/\/ (.*)/.exec(text)[1] }).click();
-    await shows(text);
-  }
 });
 
 /** Serves local files as part of the site. `files` maps paths on the site to paths relative to this module. */

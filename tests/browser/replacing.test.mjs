@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { code } from "./editor.mjs";
-import { pageTest } from "./harness.mjs";
+import { journey, pageTest } from "./harness.mjs";
 import { choose, openSource, source } from "./sketch.mjs";
 import { button, dialog, eventually, settled } from "./words.mjs";
 
@@ -72,9 +72,9 @@ async function withLesson(page) {
   await page.keyboard.press("Escape");
 }
 
-/** For each variant of `Replacement`, the options and the body of its test. */
+/** For each variant of `Replacement`, the options and the body of its test. A step of `JOURNEYS` has its `where` as options. */
 const CASES = {
-  ExerciseCode: [at("#write=lamport", { "write-lamport": "// first" }), async ({ page }) => {
+  ExerciseCode: [{}, async ({ page }) => {
     await eventually.equal(() => code(page).text(), "// first");
     await button(page, "Start over").click();
     await code(page).fill("// second");
@@ -84,7 +84,7 @@ const CASES = {
     await button(page, "Restore my code").click();
     await eventually.equal(() => code(page).text(), "// second");
   }],
-  OtherTab: [teach("title: Mine\npaxos\n"), async ({ page }) => {
+  OtherTab: [{}, async ({ page }) => {
     await page.locator(".maker-title").waitFor();
     await page.evaluate(() => (localStorage["lightcone-made-course"] = "title: Other tab\nraft\n"));
     await page.getByLabel("Course title").fill("This tab");
@@ -97,14 +97,14 @@ const CASES = {
       await eventually.equal(() => code(page).text(), text);
     }
   }],
-  ClearAnswer: [at("#practice/lamport/7/small"), async ({ page }) => {
+  ClearAnswer: [{ hash: "#practice/lamport/7/small", waitFor: ".problem-fields input" }, async ({ page }) => {
     await stamp(page).press("7");
     await button(page, "Clear").click();
     await eventually.equal(() => stamp(page).inputValue(), "");
     await chooseVersion(page);
     await eventually.equal(() => stamp(page).inputValue(), "7");
   }],
-  OpenProgram: [at("#sandbox", { "program-1": "1\nsandbox\n// Mine" }), async ({ page }) => {
+  OpenProgram: [{ hash: "#sandbox", waitFor: ".program-verdict" }, async ({ page }) => {
     await eventually.equal(() => code(page).text(), "// Mine");
     await button(page, "Examples").click();
     await page.getByRole("menuitem").first().click();
@@ -114,7 +114,7 @@ const CASES = {
     await button(page, "Your programs").click();
     await eventually.deepEqual(() => menuNames(page), ["Edited example", "Mine"]);
   }],
-  OpenDiagram: [at("#draw", DIAGRAM), async ({ page }) => {
+  OpenDiagram: [{ hash: "#draw", waitFor: "main.draw" }, async ({ page }) => {
     await choose(page, "Examples", "Group chat");
     await openSource(page);
     await eventually.ok(async () => !(await source(page)).includes("Mine"));
@@ -127,21 +127,21 @@ const CASES = {
     await choose(page, "Your diagrams", "Rename or delete…");
     await asks(page, /^Delete “Mine”/, () => button(dialog(page, "Your diagrams"), "Delete").click());
   }],
-  ClearExamAnswer: [at(EXAM), async ({ page }) => {
+  ClearExamAnswer: [{ hash: EXAM, waitFor: 'button:text-is("Finish")' }, async ({ page }) => {
     await stamp(page).press("7");
     await button(page, "1. Lamport clocks, answered").waitFor();
     await asks(page, /^Erase your answer/, () => button(page, "Clear").click());
   }],
-  RetakeExam: [at(EXAM), async ({ page }) => {
+  RetakeExam: [{}, async ({ page }) => {
     await button(page, "Finish").click();
     await button(page, "Mark my answers").dblclick();
     await asks(page, /^Erase your answers/, () => button(page, "Clear answers and retake").click());
   }],
-  RemoveExam: [at("#teach/exam", { "room-exam-1": "lightcone-exam: 1\ntitle: Final\nsize: medium\nlamport: 10\nseed: 33c5714cb008716d\nend\n" }), async ({ page }) => {
+  RemoveExam: [{ hash: "#teach/exam", waitFor: ".room" }, async ({ page }) => {
     await button(page, "Remove").waitFor();
     await asks(page, /^Remove “Final”/, () => button(page, "Remove").click());
   }],
-  ReplaceLesson: [at("#teach"), async ({ page }) => {
+  ReplaceLesson: [{}, async ({ page }) => {
     await withLesson(page);
     await asks(page, /your lesson “Ours”/, () => drop(page, { "homework.md": LESSON.replace("Ours", "Newer") }));
     await dialog(page, "Lesson file check").waitFor();
@@ -158,8 +158,8 @@ const CASES = {
     }, LESSON.replace("Ours", "Other tab"));
     await asks(page, /your lesson “Other tab”/, () => dropAnywhere(page, { "later.md": LESSON }));
   }],
-  ReplaceBuiltInLesson: [at("#teach"), ({ page }) => asks(page, /built-in lesson/, () => drop(page, { "raft.md": LESSON }))],
-  RemoveLesson: [at("#teach"), async ({ page }) => {
+  ReplaceBuiltInLesson: [{}, ({ page }) => asks(page, /built-in lesson/, () => drop(page, { "raft.md": LESSON }))],
+  RemoveLesson: [{}, async ({ page }) => {
     await withLesson(page);
     await makerAsks(page, /^Remove “Ours”/, "Remove Ours");
   }],
@@ -173,12 +173,12 @@ const CASES = {
     assert.equal(await task.count(), 0);
     assert.doesNotMatch(String(await work(page)), /task-paxos/);
   }],
-  ReplaceCourse: [teach("title: Only a title\n"), async ({ page }) => {
+  ReplaceCourse: [{}, async ({ page }) => {
     await makerAsks(page, /^Replace the course/, "The project");
     await asks(page, /^Replace the course/, () => drop(page, { "course.txt": "raft" }));
   }],
-  ClearCourse: [teach("title: Mine\npaxos\n"), ({ page }) => makerAsks(page, /^Discard/, "Start again")],
-  KeepOnlyLessons: [at("#teach"), async ({ page }) => {
+  ClearCourse: [{}, ({ page }) => makerAsks(page, /^Discard/, "Start again")],
+  KeepOnlyLessons: [{}, async ({ page }) => {
     await page.locator(".maker-title").waitFor();
     await button(page, "The project").click();
     await makerAsks(page, /^Keep only/, "Keep only the lessons");
@@ -205,7 +205,29 @@ const CASES = {
   }],
 };
 
-for (const [variant, [options, body]] of Object.entries(CASES)) pageTest(`${variant} keeps the user's work, or asks`, options, body);
+const STORED = {
+  ...DIAGRAM,
+  "write-lamport": "// first",
+  "program-1": "1\nsandbox\n// Mine",
+  "room-exam-1": "lightcone-exam: 1\ntitle: Final\nsize: medium\nlamport: 10\nseed: 33c5714cb008716d\nend\n",
+};
+
+/** Each journey's title and options, and the variants that it tests in order. */
+const JOURNEYS = [
+  ["stored work", at("#write=lamport", STORED), ["ExerciseCode", "OpenProgram", "OpenDiagram", "ClearAnswer", "ClearExamAnswer", "RetakeExam", "RemoveExam"]],
+  ["a draft", teach("title: Only a title\n"), ["ReplaceCourse", "ClearCourse", "KeepOnlyLessons", "OtherTab", "ReplaceBuiltInLesson"]],
+  ["own lessons", at("#teach"), ["RemoveLesson", "ReplaceLesson"]],
+];
+
+const check = (register, variant) => register(`${variant} keeps the user's work, or asks`, ...CASES[variant]);
+
+for (const [title, options, variants] of JOURNEYS) {
+  const then = journey(title, options);
+  for (const variant of variants) check(then, variant);
+}
+for (const variant of Object.keys(CASES)) {
+  if (!JOURNEYS.some(([, , variants]) => variants.includes(variant))) check(pageTest, variant);
+}
 
 test("every replacement has a test", () => {
   const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");

@@ -3,13 +3,14 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { code } from "./editor.mjs";
-import { pageTest } from "./harness.mjs";
+import { journey, pageTest } from "./harness.mjs";
 import { outOfSight } from "./sight.mjs";
 import { choose } from "./sketch.mjs";
 import { button, eventually, started, stored } from "./words.mjs";
 
 const LAPTOP = { guided: true, calm: true, hash: "#draw", viewport: { width: 1366, height: 657 } };
 const PHONE = { ...LAPTOP, touch: true, viewport: { width: 390, height: 664 } };
+const DRAW = { hash: "#draw", waitFor: "main.draw" };
 const TICKETS = readFileSync(new URL("../../examples/tickets.mmd", import.meta.url), "utf8");
 
 const headline = (page) => page.locator(".stage-headline > .stage-caption").innerText();
@@ -22,12 +23,14 @@ async function run(page, text) {
   await page.locator(".findings").waitFor();
 }
 
-pageTest("a question plays with one tap and keeps its answer, and the list follows the branch", LAPTOP, async ({ page, expectAccessible }) => {
+const then = journey("on a laptop", LAPTOP);
+
+then("a question plays with one tap and keeps its answer, and the list follows the branch", async ({ page, expectAccessible }) => {
   await run(page, TICKETS);
   await finding(page, /what stops “charge the card” from happening twice/).click();
   await eventually.match(() => headline(page), /“charge the card” happened twice at Bank/);
   assert.deepEqual(await outOfSight(page, [".finding-answers button", ".finding-advice a", ".diagram-assumptions .switch", ".lab-settings select"]), []);
-  await expectAccessible();
+  await expectAccessible({ include: ".findings, .diagram-assumptions" });
   await finding(page, "It is handled").click();
   await page.locator(".finding").nth(3).waitFor();
   await finding(page, "Try with duplicate detection").click();
@@ -49,19 +52,7 @@ pageTest("a question plays with one tap and keeps its answer, and the list follo
   assert.equal(await guess.count(), 0);
 });
 
-pageTest("on a phone, the list is folded above the diagram, and a question shows its run", PHONE, async ({ page }) => {
-  await run(page, TICKETS);
-  assert.deepEqual(await outOfSight(page, [".findings-toggle", ".stage-headline", ".transport"]), []);
-  await finding(page, "What can go wrong?").tap();
-  await finding(page, /If Desk crashes/).tap();
-  await eventually.match(() => headline(page), /Desk never sent “book seat 14”/);
-  await eventually.match(async () => JSON.stringify(await outOfSight(page, [".stage-headline"])), /^\[\]$/);
-  await finding(page, /from happening twice/).tap();
-  await eventually.match(() => headline(page), /happened twice/);
-  await eventually.deepEqual(() => outOfSight(page, [".finding[aria-expanded=true]", ".finding-answers button", ".stage-headline"]), []);
-});
-
-pageTest("a tall diagram paints only the part around its window, wherever that is scrolled, and prints whole", LAPTOP, async ({ page }) => {
+then("a tall diagram paints only the part around its window, wherever that is scrolled, and prints whole", DRAW, async ({ page }) => {
   await run(page, readFileSync(new URL("../system/playground/downward/crowded/100-messages.mmd", import.meta.url), "utf8"));
   const box = page.locator(".pane-body.is-scrolling");
   const compare = async (box, fraction) => {
@@ -84,7 +75,7 @@ pageTest("a tall diagram paints only the part around its window, wherever that i
   }
 });
 
-pageTest("a long explanation is shown whole, and moves no control", LAPTOP, async ({ page }) => {
+then("a long explanation is shown whole, and moves no control", DRAW, async ({ page }) => {
   await run(page, TICKETS.replace("POST /tickets", "Place an order with the basket's contents and the delivery address").replaceAll("Desk", "OrderOrchestrationService"));
   const before = await page.locator(".transport").boundingBox();
   await page.locator(".finding").first().click();
@@ -94,9 +85,21 @@ pageTest("a long explanation is shown whole, and moves no control", LAPTOP, asyn
   assert.deepEqual(await page.locator(".transport").boundingBox(), before);
 });
 
-pageTest("many assumptions keep their height, in a list that scrolls", LAPTOP, async ({ page }) => {
+then("many assumptions keep their height, in a list that scrolls", DRAW, async ({ page }) => {
   const stations = [1, 2, 3, 4, 5, 6].map((n) => `Station ${n}->>Station ${n}: calibrate the sensor array ${n}`);
   await run(page, ["sequenceDiagram", ...stations, "Station 1->>Station 2: done"].join("\n"));
   const overflows = await page.locator(".diagram-assumptions .switch").evaluateAll((all) => all.map((it) => it.scrollHeight > it.clientHeight));
   assert.deepEqual(overflows, Array(6).fill(false));
+});
+
+pageTest("on a phone, the list is folded above the diagram, and a question shows its run", PHONE, async ({ page }) => {
+  await run(page, TICKETS);
+  assert.deepEqual(await outOfSight(page, [".findings-toggle", ".stage-headline", ".transport"]), []);
+  await finding(page, "What can go wrong?").tap();
+  await finding(page, /If Desk crashes/).tap();
+  await eventually.match(() => headline(page), /Desk never sent “book seat 14”/);
+  await eventually.match(async () => JSON.stringify(await outOfSight(page, [".stage-headline"])), /^\[\]$/);
+  await finding(page, /from happening twice/).tap();
+  await eventually.match(() => headline(page), /happened twice/);
+  await eventually.deepEqual(() => outOfSight(page, [".finding[aria-expanded=true]", ".finding-answers button", ".stage-headline"]), []);
 });

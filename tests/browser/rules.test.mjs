@@ -1,7 +1,8 @@
 /*! Tests the rule panel on a laptop, on a phone, in Present and in a frame. Native tests check which step it explains. */
 
 import assert from "node:assert/strict";
-import { BLANK, pageTest } from "./harness.mjs";
+import { EXTENDED } from "./extended.mjs";
+import { BLANK, journey, pageTest } from "./harness.mjs";
 import { dotOf } from "./lab.mjs";
 import { MOUNT } from "./serve.mjs";
 import { outOfSight } from "./sight.mjs";
@@ -32,7 +33,9 @@ async function stepToVote(page) {
   await eventually.equal(() => title(page), "Orion receives RequestVote");
 }
 
-pageTest("a step opens the panel in place of the cards, and a screen reader gets its facts", { ...LAPTOP, hash: RAFT }, async ({ page, expectAccessible }) => {
+const then = journey("on a laptop", LAPTOP);
+
+then("a step opens the panel in place of the cards, and a screen reader gets its facts", { hash: RAFT }, async ({ page, expectAccessible }) => {
   await eventually.ok(() => hasCards(page));
   assert.equal(await panel(page).count(), 0);
   await stepToVote(page);
@@ -45,13 +48,13 @@ pageTest("a step opens the panel in place of the cards, and a screen reader gets
   for (const fact of [/Taken, because 2 > 1: if msgTerm > term/, /Not taken, because 2 ≥ 2: if msgTerm < term/, /Vega becomes Lyra/, /follower unchanged/]) {
     assert.match(spoken, fact);
   }
-  await expectAccessible();
+  await expectAccessible({ include: ".rule-panel" });
   await page.emulateMedia({ colorScheme: "dark" });
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
 
   await button(page, "All rules").click();
   assert.deepEqual(await panel(page).getByRole("heading", { level: 3 }).allInnerTexts(), ["Server", "Client"]);
-  await expectAccessible();
+  await expectAccessible({ include: ".rule-panel" });
   await button(page, "This step").click();
   await eventually.equal(() => title(page), "Orion receives RequestVote");
 
@@ -60,7 +63,7 @@ pageTest("a step opens the panel in place of the cards, and a screen reader gets
   await eventually.ok(() => hasCards(page));
 });
 
-pageTest("the address carries the panel, and a closed panel stays closed after a reload", { ...LAPTOP, hash: RAFT }, async ({ page, another }) => {
+then("the address carries the panel, and a closed panel stays closed after a reload", { hash: RAFT }, async ({ page, another }) => {
   await stepToVote(page);
   await eventually.match(() => page.url(), /v2:.+\/rule$/);
   // The address follows a step after a short delay, so it may still be that of the step before.
@@ -84,7 +87,7 @@ pageTest("the address carries the panel, and a closed panel stays closed after a
   assert.equal(await button(page, "Rule").getAttribute("aria-pressed"), "true");
 });
 
-pageTest("a double-clicked dot is explained, and can still be compared and crashed", LAPTOP, async ({ page }) => {
+then("a double-clicked dot is explained, and can still be compared and crashed", { hash: `${LAPTOP.hash}/healthy`, waitFor: 'h1:text-is("Two-phase commit")' }, async ({ page }) => {
   const verdict = await headline(page);
   await page.mouse.dblclick(...(await dotOf(page, "Vega", "first")));
   await eventually.match(() => title(page), /receives Prepare$/);
@@ -103,28 +106,7 @@ pageTest("a double-clicked dot is explained, and can still be compared and crash
   await eventually.ok(() => hasCards(page));
 });
 
-pageTest("a phone shows the path and the changes on request, and keeps its diagram in place", { ...PHONE, hash: RAFT }, async ({ page, expectAccessible }) => {
-  await button(page, "Rule").tap();
-  await panel(page).waitFor();
-  await settled(page);
-  const picture = await page.locator(".pane-body").boundingBox();
-  assert.ok(picture.height >= 235, `${picture.height}`);
-  await stepToVote(page);
-  assert.deepEqual(await page.locator(".pane-body").boundingBox(), picture);
-  assert.deepEqual(await panel(page).locator("dt:visible").allInnerTexts(), ["term", "votedFor"]);
-  assert.deepEqual(await outOfSight(page, [".rule-code > .is-taken", ".rule-code > .is-failed", ".rule-state > div", ".transport button"]), []);
-  await expectAccessible();
-});
-
-pageTest("on a phone, a tapped dot's menu opens the panel", PHONE, async ({ page }) => {
-  await page.touchscreen.tap(...(await dotOf(page, "Vega", "first")));
-  await eventually.match(() => headline(page), /votes yes, because it is able to commit/);
-  assert.equal(await panel(page).count(), 0);
-  await page.getByRole("menuitem", { name: "Show the rule" }).tap();
-  await eventually.match(() => title(page), /receives Prepare$/);
-});
-
-pageTest("Present shows the whole rule in large text, but only on request", { ...LAPTOP, hash: `${RAFT}/show`, waitFor: ".present-bar" }, async ({ page }) => {
+then("Present shows the whole rule in large text, but only on request", { hash: `${RAFT}/show`, waitFor: ".present-bar" }, async ({ page }) => {
   await eventually.match(() => details(page), /key event 1 of 4/);
   await page.keyboard.press("PageDown");
   await eventually.match(() => details(page), /key event 2 of 4/);
@@ -135,6 +117,29 @@ pageTest("Present shows the whole rule in large text, but only on request", { ..
   assert.deepEqual(await outOfSight(page, [".rule-state > div", ".stage-caption", ".present-bar"]), []);
   assert.ok(await page.locator(".rule-body").evaluate((it) => it.scrollHeight <= it.clientHeight));
   assert.ok((await panel(page).evaluate((it) => parseFloat(getComputedStyle(it).fontSize))) >= 0.025 * 657);
+});
+
+const onPhone = journey("on a phone", PHONE);
+
+onPhone("a phone shows the path and the changes on request, and keeps its diagram in place", { hash: RAFT }, async ({ page, expectAccessible }) => {
+  await button(page, "Rule").tap();
+  await panel(page).waitFor();
+  await settled(page);
+  const picture = await page.locator(".pane-body").boundingBox();
+  assert.ok(picture.height >= 235, `${picture.height}`);
+  await stepToVote(page);
+  assert.deepEqual(await page.locator(".pane-body").boundingBox(), picture);
+  assert.deepEqual(await panel(page).locator("dt:visible").allInnerTexts(), ["term", "votedFor"]);
+  assert.deepEqual(await outOfSight(page, [".rule-code > .is-taken", ".rule-code > .is-failed", ".rule-state > div", ".transport button"]), []);
+  if (EXTENDED) await expectAccessible();
+});
+
+onPhone("on a phone, a tapped dot's menu opens the panel", { hash: `${PHONE.hash}/healthy`, waitFor: 'h1:text-is("Two-phase commit")' }, async ({ page }) => {
+  await page.touchscreen.tap(...(await dotOf(page, "Vega", "first")));
+  await eventually.match(() => headline(page), /votes yes, because it is able to commit/);
+  assert.equal(await panel(page).count(), 0);
+  await page.getByRole("menuitem", { name: "Show the rule" }).tap();
+  await eventually.match(() => title(page), /receives Prepare$/);
 });
 
 pageTest("a frame shows the rule that its address asks for", { ...BLANK, guided: true, calm: true }, async ({ page }) => {

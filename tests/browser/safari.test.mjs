@@ -1,6 +1,6 @@
 /*! Tests Safari behaviour that Chromium can simulate: the missing `contextmenu` event on iOS, and unsupported versions. */
 
-import { pageTest } from "./harness.mjs";
+import { journey } from "./harness.mjs";
 import { stage } from "./lab.mjs";
 import { at, button, eventually, settled } from "./words.mjs";
 
@@ -12,8 +12,10 @@ function withoutContextMenu() {
   addEventListener("contextmenu", swallow, true);
 }
 
+const then = journey("Safari", { touch: true, before: withoutContextMenu });
+
 for (const view of ["Diagram", "Network map"]) {
-  pageTest(`a long press opens a message's menu without dropping the message: ${view}`, { touch: true, before: withoutContextMenu }, async ({ page, context }) => {
+  then(`a long press opens a message's menu without dropping the message: ${view}`, async ({ page, context }) => {
     await stage(page, view);
     for (const turn of [1, 2]) {
       await button(page, "Step").click();
@@ -28,10 +30,13 @@ for (const view of ["Diagram", "Network map"]) {
     await settled(page);
     await page.getByRole("menu", { name: "Packet" }).getByRole("menuitem", { name: "Lose" }).waitFor();
     await eventually.equal(() => page.getByRole("button", { name: /letter.*from Alice to Bob.*lost/ }).count(), 0);
+    await page.keyboard.press("Escape");
+    await button(page, "Reset").click();
+    await at(page, 0);
   });
 }
 
-pageTest("the unsupported-browser notice appears only in an outdated browser", async ({ page, context, another }) => {
+then("the unsupported-browser notice appears only in an outdated browser", async ({ page, context, another }) => {
   await eventually.equal(() => page.getByText("Safari 17.5").count(), 0);
   await context.addInitScript(() => delete HTMLElement.prototype.showPopover);
   await (await another({})).getByText("Safari 17.5").waitFor();

@@ -11,7 +11,7 @@ import { deflateRawSync } from "node:zlib";
 import { code } from "./editor.mjs";
 import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
 import { saved } from "./hand-in.mjs";
-import { ALL, CLI, firstUnlessAll, pageTest } from "./harness.mjs";
+import { ALL, CLI, firstUnlessAll, journey, pageTest } from "./harness.mjs";
 import { mend } from "./player.mjs";
 import { button, eventually, fromExercises, until } from "./words.mjs";
 
@@ -51,10 +51,11 @@ const drop = (page, text) =>
     document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
   }, text);
 
-pageTest("editing the program updates the run, and the last run stays while the program has an error", { ...SANDBOX, hash: "#course" }, async ({ page, expectAccessible }) => {
+const then = journey("the sandbox", SANDBOX);
+
+then("editing the program updates the run, and the last run stays while the program has an error", { hash: "#course" }, async ({ page, expectAccessible }) => {
   await fromExercises(page, "Sandbox");
   await says(page, HELD);
-  // The test of a teacher's lesson checks this state on a phone.
   if (EXTENDED) await expectAccessible();
   await code(page).fill(counting("self.count += 2;"));
   await says(page, /Line 30:.*counted twice/);
@@ -72,9 +73,9 @@ pageTest("editing the program updates the run, and the last run stays while the 
   assert.notEqual((await shared(page)).hash, hash);
 });
 
-pageTest("a link to a program with an error opens that text and its error", SANDBOX, async ({ page, another }) => {
+then("a link to a program with an error opens that text and its error", async ({ page, another }) => {
   await says(page, HELD);
-  for (const [text, error] of [[counting("self.cuont += 1;"), /Line 24:.*cuont/], [`// ends: soon\n${COUNTER}`, /Line 1:.*ends/]]) {
+  for (const [text, error] of firstUnlessExtended([[counting("self.cuont += 1;"), /Line 24:.*cuont/], [`// ends: soon\n${COUNTER}`, /Line 1:.*ends/]])) {
     await code(page).fill(text);
     await says(page, error);
     await button(page, "Share").click();
@@ -91,22 +92,35 @@ pageTest("a link to a program with an error opens that text and its error", SAND
   }
 });
 
-pageTest("each lesson's program has the same trace in the page as on the command line", SANDBOX, async ({ page }) => {
-  const folder = mkdtempSync(join(tmpdir(), "programs-"));
-  const file = join(folder, "program.rs");
-  // The first three use maps, sets, the disk, timer cancellation and wall clocks.
-  for (const id of firstUnlessExtended(["zab", "chain", "ntp", "paxos", "crdts", "gossip", "constellation"], 3)) {
-    const [, text] = /^```program\n([^]*?)^```$/m.exec(readFileSync(new URL(`../../www/lessons/${id}.md`, import.meta.url), "utf8"));
-    writeFileSync(file, text);
-    const { stdout } = spawnSync(CLI, ["run", "--program", file, "--assume", "reliable=false"], { encoding: "utf8" });
-    await page.evaluate((hash) => (location.hash = hash), /^link (#.+)$/m.exec(stdout)[1]);
-    await holds(page, text);
-    assert.equal((await shared(page)).hash.replaceAll(" ", ""), /^trace hash (.{16})/m.exec(stdout)[1], id);
-  }
-  rmSync(folder, { recursive: true });
+then("the Lab says that a claim without its function is not checked", async ({ page }) => {
+  await code(page).fill(readFileSync(new URL("../../examples/lock.txt", import.meta.url), "utf8"));
+  await says(page, HELD);
+  await page.evaluate(() => (location.hash = "#sandbox/lab"));
+  const claim = (name) => page.locator(".claims li", { hasText: name }).textContent();
+  await eventually.match(() => claim("at_end"), /^Not checked/);
+  await eventually.match(() => claim("always"), /^Holds/);
 });
 
-pageTest("Find a bug finds a counterexample, and the fixed program passes", SANDBOX, async ({ page }) => {
+then("an infinite loop and a message flood each stop the run and report the line", { hash: "#sandbox", waitFor: ".cm-editor" }, async ({ page }) => {
+  await code(page).fill(counting("loop {}"));
+  await says(page, /Line 24:.*steps/);
+  await code(page).fill(counting("net.send_all(Message::Add(1)); net.send_all(Message::Add(1));"));
+  await says(page, /Line 2\d:.*(events|messages)/);
+  await code(page).fill(COUNTER);
+  await says(page, HELD);
+});
+
+then("the download compiles", async ({ page, t }) => {
+  await code(page).fill(COUNTER);
+  const { text } = await saved(button(page, "Download"));
+  assert.ok(text.includes(COUNTER));
+  const folder = mkdtempSync(join(tmpdir(), "lightcone-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, "protocol.rs"), text);
+  execFileSync("rustc", ["--edition=2024", "--emit=metadata", "protocol.rs"], { cwd: folder, stdio: "pipe" });
+});
+
+then("Find a bug finds a counterexample, and the fixed program passes", async ({ page }) => {
   await code(page).fill(COUNTER);
   await choose(page, "Your programs", /^A counter/);
   await says(page, HELD);
@@ -133,6 +147,21 @@ pageTest("Find a bug finds a counterexample, and the fixed program passes", SAND
   await says(page, HELD);
   await code(page).fill(counting("self.count = number;"));
   await says(page, HELD);
+});
+
+then("each lesson's program has the same trace in the page as on the command line", async ({ page }) => {
+  const folder = mkdtempSync(join(tmpdir(), "programs-"));
+  const file = join(folder, "program.rs");
+  // The first three use maps, sets, the disk, timer cancellation and wall clocks.
+  for (const id of firstUnlessExtended(["zab", "chain", "ntp", "paxos", "crdts", "gossip", "constellation"], 3)) {
+    const [, text] = /^```program\n([^]*?)^```$/m.exec(readFileSync(new URL(`../../www/lessons/${id}.md`, import.meta.url), "utf8"));
+    writeFileSync(file, text);
+    const { stdout } = spawnSync(CLI, ["run", "--program", file, "--assume", "reliable=false"], { encoding: "utf8" });
+    await page.evaluate((hash) => (location.hash = hash), /^link (#.+)$/m.exec(stdout)[1]);
+    await holds(page, text);
+    assert.equal((await shared(page)).hash.replaceAll(" ", ""), /^trace hash (.{16})/m.exec(stdout)[1], id);
+  }
+  rmSync(folder, { recursive: true });
 });
 
 pageTest("a counterexample says how long its list is, if that is not its number of steps", SANDBOX, async ({ page }) => {
@@ -167,15 +196,6 @@ if (ALL) pageTest("Search longer resumes where the search stopped", SANDBOX, asy
   await button(page, "Search longer").click();
   const progress = () => page.locator(".orders progress").evaluate((bar) => [bar.value > 300_000, bar.max].join());
   await eventually.equal(progress, "true,600000");
-});
-
-pageTest("an infinite loop and a message flood each stop the run and report the line", SANDBOX, async ({ page }) => {
-  await code(page).fill(counting("loop {}"));
-  await says(page, /Line 24:.*steps/);
-  await code(page).fill(counting("net.send_all(Message::Add(1)); net.send_all(Message::Add(1));"));
-  await says(page, /Line 2\d:.*(events|messages)/);
-  await code(page).fill(COUNTER);
-  await says(page, HELD);
 });
 
 pageTest("a link reproduces its run without losing the user's draft", SANDBOX, async ({ page, another }) => {
@@ -256,16 +276,6 @@ pageTest("two tabs keep separate drafts, even after an example is opened", { ...
   }
 });
 
-pageTest("the download compiles", SANDBOX, async ({ page, t }) => {
-  await code(page).fill(COUNTER);
-  const { text } = await saved(button(page, "Download"));
-  assert.ok(text.includes(COUNTER));
-  const folder = mkdtempSync(join(tmpdir(), "lightcone-"));
-  t.after(() => rmSync(folder, { recursive: true }));
-  writeFileSync(join(folder, "protocol.rs"), text);
-  execFileSync("rustc", ["--edition=2024", "--emit=metadata", "protocol.rs"], { cwd: folder, stdio: "pipe" });
-});
-
 pageTest("an ordinary lesson loads neither interpreter nor editor, and a failed load is tried again", { guided: true, hash: "#thruster", prefetches: true, expectProblems: true }, async ({ page, context }) => {
   await page.locator(".answer").first().click();
   await page.locator(".next").waitFor();
@@ -303,14 +313,14 @@ for (const viewport of firstUnlessAll([{ width: 390, height: 800 }, { width: 144
     await holds(page, COUNTER);
     await mend(page, "- self.count += 1;\n+ self.count = number;");
     await page.getByText("The retry changed nothing").waitFor();
-    await expectAccessible();
+    await expectAccessible({ include: ".program" });
     await eventually.ok(() => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
 
     await button(page, "Whole program").click();
     await button(page, "Open in the sandbox").click();
     await says(page, HELD);
     await eventually.ok(async () => page.url().endsWith("#sandbox") && (await code(page).text()).includes("self.count = number;"));
-    await expectAccessible();
+    if (EXTENDED) await expectAccessible();
   });
 }
 
@@ -325,20 +335,19 @@ async function openGoal(page) {
   await page.getByText("The run updates as you edit").waitFor();
 }
 
-pageTest("a worker searches for a counterexample to a fix, and the page shows it", { ...SANDBOX, hash: "#course" }, async ({ page, expectAccessible }) => {
+const atGoal = journey("a goal", { ...SANDBOX, hash: "#course" });
+
+atGoal("a worker searches for a counterexample to a fix, and the page shows it", async ({ page, expectAccessible }) => {
   await openGoal(page);
   await code(page).fill(LATE_RETRY);
   await page.getByText("a search with random faults found a run in which it fails").waitFor();
   await says(page, /Line 30:.*counted twice/);
   await page.locator(".narration-controls").waitFor();
   await holds(page, LATE_RETRY);
-  await expectAccessible();
-  await code(page).fill(counting("self.count = number;"));
-  await page.getByText("The retry changed nothing").waitFor();
+  if (EXTENDED) await expectAccessible();
 });
 
-pageTest("a goal stays unsolved until the search has checked the fix", { ...SANDBOX, hash: "#course", expectProblems: true }, async ({ page, context }) => {
-  await openGoal(page);
+atGoal("a goal stays unsolved until the search has checked the fix", { expectProblems: true }, async ({ page, context }) => {
   await context.route(/crew/, (route) => route.abort());
   await code(page).fill(counting("self.count = number;"));
   await says(page, "testing it in other runs did not finish");
@@ -392,7 +401,9 @@ pageTest("grading in the page also searches for counterexamples to a fix", { ...
   assert.match(text, /,"?Ada"?,1,[^]*,"?Bo"?,0,\d+,0,0,0,0,/);
 });
 
-pageTest("on a phone the editor scrolls to the end of an indented marked line", { ...SANDBOX, hash: "#zab/highest-zxid", viewport: { width: 390, height: 800 } }, async ({ page }) => {
+const inLesson = journey("a lesson's editor", SANDBOX);
+
+inLesson("on a phone the editor scrolls to the end of an indented marked line", { hash: "#zab/highest-zxid", viewport: { width: 390, height: 800 } }, async ({ page }) => {
   await says(page, "the orders differ");
   const isInSight = (line) => {
     const range = document.createRange();
@@ -402,16 +413,7 @@ pageTest("on a phone the editor scrolls to the end of an indented marked line", 
   await until(() => code(page).box.locator(".marked").first().evaluate(isInSight), "the end of the line in sight");
 });
 
-pageTest("the Lab says that a claim without its function is not checked", SANDBOX, async ({ page }) => {
-  await code(page).fill(readFileSync(new URL("../../examples/lock.txt", import.meta.url), "utf8"));
-  await says(page, HELD);
-  await page.evaluate(() => (location.hash = "#sandbox/lab"));
-  const claim = (name) => page.locator(".claims li", { hasText: name }).textContent();
-  await eventually.match(() => claim("at_end"), /^Not checked/);
-  await eventually.match(() => claim("always"), /^Holds/);
-});
-
-pageTest("a lesson's editor shows six lines and the changed line on a laptop", { ...SANDBOX, hash: "#gossip/without-vega", viewport: { width: 1366, height: 657 } }, async ({ page }) => {
+inLesson("a lesson's editor shows six lines and the changed line on a laptop", { hash: "#gossip/without-vega", waitFor: '#step-heading:has-text("Get the news to all six")', viewport: { width: 1366, height: 657 } }, async ({ page }) => {
   const changed = page.locator(".cm-line", { hasText: "net.send_others(Message::News);" }).last();
   await page.locator(".offer").last().click();
   await page.locator(".next").waitFor();

@@ -24,15 +24,18 @@ const STARTERS = readFileSync(source("../../src/app/logic/hand_in/format/scorm_p
 /** Decodes a platform's record to the text of a hand-in. */
 const unpacked = ({ suspend_data }) => String(inflateRawSync(Buffer.from(suspend_data.split("~")[1], "base64url"), { dictionary: STARTERS }));
 
+/** Copies the site as a package has it, without the lessons' pages. */
+const copySite = (to) => cpSync(DIST, to, { recursive: true, filter: (path) => path !== join(DIST, "learn") });
+
 const folder = mkdtempSync(join(tmpdir(), "lightcone-scorm-"));
-cpSync(DIST, folder, { recursive: true });
+copySite(folder);
 cpSync(source("../../www/scorm"), folder, { recursive: true });
 writeFileSync(join(folder, "platform.html"), '<!doctype html><title>Platform</title><link rel="icon" href="icon.svg"><iframe width="1200" height="520"></iframe>');
 
 /** Adds a package whose course is `homework.md`, with one question. Returns its launch page. */
 function homework(name, list = "homework.md") {
   const at = join(folder, name);
-  cpSync(DIST, at, { recursive: true });
+  copySite(at);
   cpSync(source("../../www/scorm"), at, { recursive: true });
   mkdirSync(join(at, "lessons"), { recursive: true });
   const question = "## Ready? {#ready}\n\n- **Quite so**\n- Not at all\n\n```run\nuntil: 1 ms\n```\n";
@@ -201,7 +204,8 @@ test("a weighted grade is reported, and code that does not fit is announced befo
   await eventually.deepEqual(second.notices, ["elsewhere"]);
 });
 
-test("the whole course is completed, and resumed from 4,096 characters", async (t) => {
+// `tests/system/hand_in.rs` checks that the whole course fits, and the test of newly added lessons resumes it.
+if (EXTENDED) test("the whole course is completed, and resumed from 4,096 characters", async (t) => {
   const first = await attend(await newProfile(), "ada");
   await first.course.locator("a.topic[href='#thruster']").click();
   await answer(first.course, "The ground can't tell");

@@ -1,10 +1,12 @@
 /*! The class `Lightcone`, as the script of a course page uses it. */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { journey, pageTest } from "./harness.mjs";
 import { eventually, scene, share, step } from "./words.mjs";
 
-pageTest("a script drives a run of its own", async ({ page }) => {
+const then = journey("the class");
+
+then("a script drives a run of its own", async ({ page }) => {
   const seen = await page.evaluate(async () => {
     const { Lightcone } = (await import(new URL("lightcone.js", location.href).href));
     const run = new Lightcone("crossed-letters");
@@ -33,7 +35,7 @@ pageTest("a script drives a run of its own", async ({ page }) => {
   assert.ok(seen.claims.every((claim) => claim.says && claim.holds !== undefined));
 });
 
-pageTest("a script acts by hand, and a link carries what it did", async ({ page }) => {
+then("a script acts by hand, and a link carries what it did", async ({ page }) => {
   const { before, after, lost } = await page.evaluate(async () => {
     const { Lightcone } = (await import(new URL("lightcone.js", location.href).href));
     const run = new Lightcone("crossed-letters");
@@ -47,7 +49,7 @@ pageTest("a script acts by hand, and a link carries what it did", async ({ page 
   assert.equal(lost, "lost");
 });
 
-pageTest("the page and a script see the same run", async ({ page }) => {
+then("the page and a script see the same run", async ({ page }) => {
   await scene(page, "last-write-wins");
   await step(page, 5);
   const { hash, fragment } = await share(page);
@@ -55,7 +57,7 @@ pageTest("the page and a script see the same run", async ({ page }) => {
   assert.equal(theirs, hash);
 });
 
-pageTest("what a script gets wrong is an error with place, value and way out", async ({ page }) => {
+then("what a script gets wrong is an error with place, value and way out", async ({ page }) => {
   const errors = await page.evaluate(async () => {
     const { Lightcone } = (await import(new URL("lightcone.js", location.href).href));
     const run = new Lightcone("crossed-letters");
@@ -97,6 +99,27 @@ pageTest("what a script gets wrong is an error with place, value and way out", a
   });
 });
 
+then("the address of a lesson's step opens its scene", async ({ page }) => {
+  const ends = await page.evaluate(async () => {
+    const { Lightcone } = (await import(new URL("lightcone.js", location.href).href));
+    return [new Lightcone("thruster"), new Lightcone(`${location.origin}/#thruster/2`)].map((run) => run.step(20) && run.traceHash);
+  });
+  assert.equal(ends[0], ends[1]);
+});
+
+then("a script turns a scene's own dials, and is told when its run was freed", async ({ page }) => {
+  const [sent, why] = await page.evaluate(async () => {
+    const { Lightcone } = await import(new URL("lightcone.js", location.href).href);
+    const run = new Lightcone("crossed-letters", null, { "crossed-letters.later": 7_000_000 });
+    run.step(2);
+    const [alice, bob] = run.events();
+    run.free();
+    return [bob.true_ns - alice.true_ns, await (async () => run.step(1))().catch(({ message }) => message)];
+  });
+  assert.equal(sent, 7_000_000);
+  assert.match(why, /was freed/);
+});
+
 /** A course page of its own, below the same host, whose script drives a run. */
 const COURSE = `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Week 3</title><link rel="icon" href="data:,"></head>
 <body><main><h1>Week 3</h1><ol></ol></main><script type="module">
@@ -125,25 +148,4 @@ pageTest("a course page loads the module for its class and draws what it wants",
   await eventually.equal(() => page.locator(".app, .lesson, dialog").count(), 0, "the page's own parts are not drawn there");
   const opened = await another({ hash: seen.link });
   assert.equal((await share(opened)).hash, seen.hash, "the page opens the script's link at the same place");
-});
-
-pageTest("the address of a lesson's step opens its scene", async ({ page }) => {
-  const ends = await page.evaluate(async () => {
-    const { Lightcone } = (await import(new URL("lightcone.js", location.href).href));
-    return [new Lightcone("thruster"), new Lightcone(`${location.origin}/#thruster/2`)].map((run) => run.step(20) && run.traceHash);
-  });
-  assert.equal(ends[0], ends[1]);
-});
-
-pageTest("a script turns a scene's own dials, and is told when its run was freed", async ({ page }) => {
-  const [sent, why] = await page.evaluate(async () => {
-    const { Lightcone } = await import(new URL("lightcone.js", location.href).href);
-    const run = new Lightcone("crossed-letters", null, { "crossed-letters.later": 7_000_000 });
-    run.step(2);
-    const [alice, bob] = run.events();
-    run.free();
-    return [bob.true_ns - alice.true_ns, await (async () => run.step(1))().catch(({ message }) => message)];
-  });
-  assert.equal(sent, 7_000_000);
-  assert.match(why, /was freed/);
 });

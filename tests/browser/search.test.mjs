@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { DIST, pageTest } from "./harness.mjs";
+import { DIST, journey, pageTest } from "./harness.mjs";
 import { eventually } from "./waiting.mjs";
 
 const MAP = { guided: true, hash: "#course", waitFor: ".module", viewport: { width: 390, height: 664 } };
@@ -45,7 +45,18 @@ const results = (page, queries) =>
     });
   }, queries);
 
-pageTest("every glossary name finds its definition and lesson, and each query in search.txt finds an expected result", MAP, async ({ page }) => {
+const then = journey("the search", MAP);
+
+then("the search script is requested again after a failure, and starts with its dependencies' licences", { expectProblems: true }, async ({ page, context }) => {
+  await context.route("**/search.js*", (route) => route.abort(), { times: 1 });
+  await page.getByRole("searchbox").fill("leas");
+  await page.getByText(/^The search could not be loaded/).waitFor();
+  await search(page, "lease");
+  const [notice] = text("search.js").split("*/");
+  for (const words of ["minisearch", "stemmer", "Permission is hereby granted"]) assert.ok(notice.includes(words), words);
+});
+
+then("every glossary name finds its definition and lesson, and each query in search.txt finds an expected result", async ({ page }) => {
   await search(page, "clock");
   const [corrected, plural, short, contracted] = await results(page, ["sheding", "vector clocks", "CA", "why isn't a timeout enough"]);
   assert.match(corrected.says, /Showing results for “sh\w+ding”/);
@@ -74,9 +85,9 @@ pageTest("every glossary name finds its definition and lesson, and each query in
   assert.deepEqual([all, ofExam, kind].map((found) => practice(found).length), [12, 1, 1]);
 });
 
-pageTest("a result does not reveal answers, opens its step, and is restored by Back", MAP, async ({ page, expectAccessible }) => {
+then("a result does not reveal answers, opens its step, and is restored by Back", async ({ page, expectAccessible }) => {
   await search(page, "2PC blocking");
-  await expectAccessible();
+  await expectAccessible({ include: "course-search" });
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   const hidden = [
     ["No satellite knows the outcome, so 2PC blocks", "in-doubt/trap"],
@@ -106,7 +117,7 @@ pageTest("a result does not reveal answers, opens its step, and is restored by B
   await eventually.equal(() => page.locator("course-search").isVisible(), false);
 });
 
-pageTest("the Rust exercises are found, and a link to the map clears the query", MAP, async ({ page }) => {
+then("the Rust exercises are found, and a link to the map clears the query", async ({ page }) => {
   await search(page, "Rust exercise");
   const wanted = { "Rust exercise": "replica", "Lamport's clock": "lamport", "vector clock exercise": "vector", "leader election in Rust": "elector", "replica exercise": "replica" };
   for (const [nth, { all }] of (await results(page, Object.keys(wanted))).entries()) {
@@ -132,13 +143,4 @@ pageTest("a dropped lesson is searchable, and its HTML is escaped", { ...MAP, be
   await search(page, "Quokka zebra");
   await page.getByText("The course does not mention “zebra”.").waitFor();
   assert.equal(await page.getByRole("link", { name: "Step 1 Who <img src=x> waits?" }).getAttribute("href"), "#mine/1");
-});
-
-pageTest("the search script is requested again after a failure, and starts with its dependencies' licences", { ...MAP, expectProblems: true }, async ({ page, context }) => {
-  await context.route("**/search.js*", (route) => route.abort(), { times: 1 });
-  await page.getByRole("searchbox").fill("leas");
-  await page.getByText(/^The search could not be loaded/).waitFor();
-  await search(page, "lease");
-  const [notice] = text("search.js").split("*/");
-  for (const words of ["minisearch", "stemmer", "Permission is hereby granted"]) assert.ok(notice.includes(words), words);
 });

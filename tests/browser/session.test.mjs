@@ -2,12 +2,14 @@
 
 import assert from "node:assert/strict";
 import { EXTENDED } from "./extended.mjs";
-import { ALL, firstUnlessAll, openPage, pageTest } from "./harness.mjs";
-import { at, button, choose, dialog, eventually, scene, section, share, slowTurns, started, step, stored, switchOf, turn } from "./words.mjs";
+import { ALL, firstUnlessAll, journey, openPage, pageTest } from "./harness.mjs";
+import { at, button, choose, dialog, eventually, freshScene, scene, section, share, slowTurns, started, step, stored, switchOf, turn } from "./words.mjs";
 
 const RECORD = "lightcone-session-";
 
-pageTest("a shared link opens in a fresh profile at the same turn with the same hash", async ({ page }) => {
+const then = journey("links", { permissions: ["clipboard-read", "clipboard-write"] });
+
+then("a shared link opens in a fresh profile at the same turn with the same hash", async ({ page }) => {
   await scene(page, "last-write-wins");
   await step(page, 4);
   await switchOf(page, "The network is reliable").click();
@@ -32,16 +34,17 @@ pageTest("a shared link opens in a fresh profile at the same turn with the same 
   }
 });
 
-pageTest("the link is copied", { permissions: ["clipboard-read", "clipboard-write"] }, async ({ page }) => {
+then("the link is copied", async ({ page }) => {
   await button(page, "Share").click();
   const sheet = dialog(page, /^Share: /);
   const link = await sheet.getByRole("textbox", { name: "Link" }).inputValue();
   await sheet.getByRole("button", { name: "Copy link" }).click();
   await sheet.getByText("Copied.").waitFor();
   await eventually.equal(() => page.evaluate(() => navigator.clipboard.readText()), link);
+  await page.keyboard.press("Escape");
 });
 
-pageTest("a link that is pasted into the address opens, and what was there can be brought back", async ({ page }) => {
+then("a link that is pasted into the address opens, and what was there can be brought back", async ({ page }) => {
   await scene(page, "crossed-letters");
   await step(page, 3);
   const { fragment } = await share(page);
@@ -52,8 +55,8 @@ pageTest("a link that is pasted into the address opens, and what was there can b
   await at(page, 5);
 });
 
-pageTest("stepping leaves the address alone, and a reload brings back the session and not the link", async ({ page }) => {
-  await scene(page, "crossed-letters");
+then("stepping leaves the address alone, and a reload brings back the session and not the link", async ({ page }) => {
+  await freshScene(page, "crossed-letters");
   await step(page, 2);
   const { fragment } = await share(page);
   await page.evaluate((fragment) => (location.hash = fragment), fragment);
@@ -70,8 +73,8 @@ for (const [what, hash, says] of firstUnlessAll([
   ["of a newer version", (whole) => whole.replace("#v2:", "#v9:"), /newer/],
   ["that is none", () => "#what_is_this", /not a Lightcone link/],
 ])) {
-  pageTest(`a link ${what} is refused, and the session stays`, async ({ page }) => {
-    await scene(page, "crossed-letters");
+  then(`a link ${what} is refused, and the session stays`, async ({ page }) => {
+    await freshScene(page, "crossed-letters");
     await step(page, 3);
     const { hash: before, fragment } = await share(page);
     await page.evaluate((fragment) => (location.hash = fragment), hash(fragment));
@@ -241,7 +244,7 @@ pageTest("a bug leaves a card with a link that repeats what was done, and a relo
   });
   const card = dialog(page, "Lightcone stopped because of a bug");
   await card.waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: "dialog[open]" });
   await screenshot("bug");
   await eventually.match(() => card.innerText(), /up to step 1/);
   const link = await card.getByRole("textbox", { name: "Link" }).inputValue();

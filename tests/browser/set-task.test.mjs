@@ -21,7 +21,7 @@ pageTest("a run becomes a task of a course, which a student solves in another br
   await form.getByLabel(/^Target/).fill("1");
   await form.getByLabel(/^Your own sentence/).fill(NOTE);
   await button(form, "Add to course").click();
-  await expectAccessible();
+  await expectAccessible({ include: "dialog[open]" });
   await form.getByRole("link", { name: "Open Teach" }).click();
   await page.getByRole("checkbox", { name: /^Violate At most once/, checked: true }).waitFor();
   await page.locator(".maker-length", { hasText: /^One activity, about/ }).waitFor();

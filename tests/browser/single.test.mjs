@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { after } from "node:test";
 import { code } from "./editor.mjs";
 import { answer, openHandIn, saved } from "./hand-in.mjs";
-import { ALL, CLI, DOWNLOADS, pageTest } from "./harness.mjs";
+import { ALL, CLI, DOWNLOADS, journey, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
 import { GAP } from "./solutions.mjs";
 import { at, button, dialog, scene, share, step, until } from "./words.mjs";
@@ -18,7 +18,9 @@ const file = join(folder, "week 3.html");
 copyFileSync(join(DOWNLOADS, "lightcone.html"), file);
 after(() => rmSync(folder, { recursive: true }));
 
-pageTest("a lesson step is played, and is still there after a reload", { file, guided: true }, async ({ page, screenshot }) => {
+const then = journey("the single file", { file, guided: true });
+
+then("a lesson step is played, and is still there after a reload", async ({ page, screenshot }) => {
   await screenshot("single-front");
   await page.evaluate(() => (location.hash = "#thruster/start"));
   const lesson = readFileSync(new URL("../../www/lessons/thruster.md", import.meta.url), "utf8");
@@ -33,7 +35,7 @@ pageTest("a lesson step is played, and is still there after a reload", { file, g
   await until(async () => (await page.locator("#step-heading").innerText()) === heading, "the same step");
 });
 
-pageTest("search and chapters work, and the course map does not link to the notes, which the file omits", { file, guided: true, hash: "#course" }, async ({ page }) => {
+then("search and chapters work, and the course map does not link to the notes, which the file omits", { hash: "#course", waitFor: ".module" }, async ({ page }) => {
   await page.getByRole("link", { name: "Practice problems" }).waitFor();
   assert.equal(await page.locator('a[href*="learn/"]').count(), 0);
   await page.getByRole("searchbox").fill("GC pause");
@@ -43,19 +45,19 @@ pageTest("search and chapters work, and the course map does not link to the note
   await page.locator(".chapter-picture svg").first().waitFor();
 });
 
-pageTest("a puzzle gives a hint and accepts the suggested move", { file, guided: true, hash: "#step/oven" }, async ({ page }) => {
+then("a puzzle gives a hint and accepts the suggested move", { hash: "#step/oven", waitFor: ".game-target" }, async ({ page }) => {
   await button(page, "Hint").click({ clickCount: 2 });
   await page.locator(".game-target.is-hinted").click();
   await page.getByText("1 move · target: 2").waitFor();
 });
 
-pageTest("a custom fix is checked for counterexamples", { file, guided: true, hash: "#step/commit/d1.0.0-d1.2.0-d0.1.0-d2.1.0-d1.0.1-t2/own" }, async ({ page }) => {
+then("a custom fix is checked for counterexamples", { hash: "#step/commit/d1.0.0-d1.2.0-d0.1.0-d2.1.0-d1.0.1-t2/own" }, async ({ page }) => {
   await page.locator("code-editor .cm-content").waitFor();
   await button(page, "Test the fix").click();
   await page.getByText("The network broke your fix.").waitFor();
 });
 
-pageTest("an exercise is judged", { file, hash: "#write=lamport" }, async ({ page }) => {
+then("an exercise is judged", { hash: "#write=lamport" }, async ({ page }) => {
   const sheet = dialog(page, "Rust exercises");
   await sheet.getByText("Not written yet.").waitFor();
   const given = await code(sheet).text();
@@ -151,12 +153,12 @@ if (ALL) pageTest("a dropped lesson with a figure is played, and a hand-in is sa
   assert.match((await saved(button(sheet, "Save the file"))).text, /^lesson rumour$/m);
 });
 
-pageTest("the playground runs", { file, guided: true, hash: "#play", reducedMotion: "no-preference" }, async ({ page }) => {
+then("the playground runs", { hash: "#play", waitFor: ".play-world", reducedMotion: "no-preference" }, async ({ page }) => {
   await page.getByRole("switch", { name: "Latency is zero" }).click();
   await page.getByRole("button", { name: /^Order \d+: late/ }).first().waitFor();
 });
 
-pageTest("the Lab's first scene runs, and so does its harness", { file, guided: true, hash: "#home/debris" }, async ({ page }) => {
+then("the Lab's first scene runs, and so does its harness", { hash: "#home/debris", waitFor: ".is-debris", reducedMotion: "reduce" }, async ({ page }) => {
   await page.getByRole("switch").first().click();
   await page.locator(".debris-sheet .burst").waitFor();
   await button(page, "Test the clocks").click();

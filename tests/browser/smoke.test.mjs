@@ -1,7 +1,7 @@
 /*! The built page opens: the least that must hold, and the only proof that the optimiser did not break it. */
 
 import assert from "node:assert/strict";
-import { firstContentfulPaint, pageTest } from "./harness.mjs";
+import { firstContentfulPaint, journey, pageTest } from "./harness.mjs";
 import { eventually } from "./words.mjs";
 
 pageTest("the page opens below a path of a static host", { fresh: true }, async ({ page, note, screenshot }) => {
@@ -10,13 +10,15 @@ pageTest("the page opens below a path of a static host", { fresh: true }, async 
   await screenshot("smoke");
 });
 
-pageTest("a content policy forbids what the page does not need", async ({ page }) => {
+const then = journey("the built page");
+
+then("a content policy forbids what the page does not need", async ({ page }) => {
   const policy = await page.locator("meta[http-equiv=Content-Security-Policy]").getAttribute("content");
   assert.match(policy, /default-src 'none'/);
   assert.doesNotMatch(policy, /unsafe-inline|'unsafe-eval'|https?:|\*/);
 });
 
-pageTest("the content policy is in force", { expectProblems: true }, async ({ page, problems, settle }) => {
+then("the content policy is in force", { expectProblems: true }, async ({ page, problems, settle }) => {
   const colour = await page.evaluate(() => {
     const probe = document.createElement("div");
     probe.innerHTML = "<p style='color: rgb(1, 2, 3)'>probe</p>";
@@ -28,7 +30,7 @@ pageTest("the content policy is in force", { expectProblems: true }, async ({ pa
   assert.ok(problems.some((problem) => problem.includes("content policy violated: style-src")), JSON.stringify(problems));
 });
 
-pageTest("what the browser loads is what was built", async ({ page }) => {
+then("what the browser loads is what was built", async ({ page }) => {
   const loaders = await page.locator("link[rel=modulepreload], script[src]").all();
   assert.ok(loaders.length > 0, "the page loads no script");
   for (const loader of loaders) {

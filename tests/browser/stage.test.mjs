@@ -1,6 +1,6 @@
 /*! Tests losing messages, delaying messages and crashing a node on a lesson's stage, by mouse, touch and keyboard. */
 
-import { ALL, pageTest } from "./harness.mjs";
+import { ALL, journey } from "./harness.mjs";
 import { FINGER, MOUSE, middle } from "./player.mjs";
 import { eventually, turn, until } from "./words.mjs";
 
@@ -22,11 +22,11 @@ async function expectDelivered(page) {
 
 // On a phone the time axis is vertical.
 for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x", "ArrowRight", "ArrowLeft"], [390, 844, FINGER, "y", "ArrowDown", "ArrowUp"]]) {
-  const at = (hash) => ({ guided: true, hash, released: ["fallacies", "thruster"], viewport: { width, height }, touch: hand === FINGER });
+  const then = journey("a stage", { guided: true, hash: "#fallacies/2", released: ["fallacies", "thruster"], viewport: { width, height }, touch: hand === FINGER });
   const tap = async (locator) => hand.tap(locator.page(), await middle(locator));
   const arrives = async (page) => (await middle(arrival(page)))[axis];
 
-  if (ALL || hand === FINGER) pageTest(`a tap loses a message, and a second brings it back, at ${width} px`, at("#fallacies/2"), async ({ page }) => {
+  if (ALL || hand === FINGER) then(`a tap loses a message, and a second brings it back, at ${width} px`, async ({ page }) => {
     await expectDelivered(page);
     // Tap the scissors icon at the left end of the button.
     const { y } = await middle(goods(page, "Lose"));
@@ -36,7 +36,7 @@ for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x
     await expectDelivered(page);
   });
 
-  if (ALL || hand === MOUSE) pageTest(`a message can be lost, restored and delayed by keyboard, at ${width} px`, at("#fallacies/2"), async ({ page }) => {
+  if (ALL || hand === MOUSE) then(`a message can be lost, restored and delayed by keyboard, at ${width} px`, async ({ page }) => {
     await expectDelivered(page);
     await goods(page, "Lose").press("Enter");
     await expectLost(page);
@@ -50,7 +50,7 @@ for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x
     await until(async () => Math.abs((await arrives(page)) - due) < 1, "the delay is taken back");
   });
 
-  if (ALL || hand === FINGER) pageTest(`dragging an arrival delays its message, at ${width} px`, at("#fallacies/2"), async ({ page }) => {
+  if (ALL || hand === FINGER) then(`dragging an arrival delays its message, at ${width} px`, async ({ page }) => {
     await expectDelivered(page);
     const from = await middle(arrival(page));
     const to = { ...from, [axis]: from[axis] + 40 };
@@ -63,7 +63,7 @@ for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x
     await expectDelivered(page);
   });
 
-  if (ALL || hand === MOUSE) pageTest(`a card counts the burns, and its menu crashes the node at an earlier turn, at ${width} px`, at("#thruster/2"), async ({ page }) => {
+  if (ALL || hand === MOUSE) then(`a card counts the burns, and its menu crashes the node at an earlier turn, at ${width} px`, { hash: "#thruster/2", waitFor: '#step-heading:has-text("The retry is on its way")' }, async ({ page }) => {
     await card(page, /^Vega.* burns: 1\./).waitFor();
     await tap(page.getByRole("button", { name: "It burns again" }));
     await card(page, /^Vega.* burns: 2\./).waitFor();

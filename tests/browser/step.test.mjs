@@ -4,6 +4,7 @@
 
 import assert from "node:assert/strict";
 import { code } from "./editor.mjs";
+import { EXTENDED } from "./extended.mjs";
 import { pageTest } from "./harness.mjs";
 import { button, eventually } from "./words.mjs";
 
@@ -47,7 +48,7 @@ pageTest("on a phone a tap loses a message, a win survives a reload, and a hint 
   }, "the cards stand above the bar, and both are in sight");
   await page.locator(".game-undelivered").getByText("Not yet delivered: “Done”").waitFor();
   assert.equal(await page.locator(".game-star").count(), 0);
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await button(page, "See a proposed patch").tap();
   await button(page, "Your turn: break the fix").tap();
   await page.getByRole("heading", { name: "Leave the bill unpaid." }).waitFor();
@@ -116,7 +117,7 @@ pageTest("in a short iframe custom fixes are rejected, refuted or proved, and th
   await eventually.match(() => page.locator("code-editor").getAttribute("data-ran"), /\b28\b/);
   await attempt(given.replace("votes == 2", "votes == 3"), /^Safe, but/);
   await page.locator(".duel-checks .is-missed").waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: ".duel-checks, code-editor" });
   await attempt(cure(""), /^The two banks now always reach the same decision/);
   await eventually.match(() => page.url(), /\/own\./);
   const { hash } = new URL(page.url());

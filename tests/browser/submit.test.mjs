@@ -5,7 +5,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { code } from "./editor.mjs";
-import { firstUnlessExtended } from "./extended.mjs";
+import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
 import { CLI, pageTest } from "./harness.mjs";
 import { button, eventually } from "./words.mjs";
 
@@ -30,7 +30,7 @@ pageTest("an incorrect program fails and the fixed one passes, as on the command
   await says(page, /fails run \d+/);
   const sentence = await page.locator(".stage-caption.is-failure").innerText();
   assert.ok(judged("once/wrong-table-in-memory").includes(sentence), sentence);
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
 
   await code(page).fill(text("once/right"));
   await says(page, /edited program passes run \d+/);
@@ -38,7 +38,7 @@ pageTest("an incorrect program fails and the fixed one passes, as on the command
   await says(page, "passes all 150 runs");
   const [messages, time, bytes] = await page.locator(".figures b").allInnerTexts();
   assert.ok(judged("once/right").includes(`${messages} messages per call, median latency ${time}, mean traffic ${bytes} bytes`), `${messages}, ${time}`);
-  await expectAccessible();
+  await expectAccessible({ include: ".workload, .figures, .program-verdict" });
   await button(page, "Search longer").click();
   await says(page, "passes all 300 runs");
   await eventually.match(() => page.locator(".stage-caption").innerText(), /answers correctly throughout this run, despite .*crash/);

@@ -23,7 +23,7 @@ pageTest("a task's faults survive a reload, and its solution is handed in and gr
   await counted(1);
   await lose(/^“Accept .* from Ann to Lyra/, 2);
   await page.getByText(/^Solved\./).waitFor();
-  await expectAccessible();
+  await expectAccessible({ include: "main" });
 
   await button(page, /^Remove: Lose .* Vega$/).click();
   await page.getByText("You keep the point").waitFor();

@@ -1,7 +1,7 @@
 /*! Follows the Lab's steps in the README, "Getting started" and the tour, and checks what those pages promise. */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { journey } from "./harness.mjs";
 import { tapLastDot } from "./lab.mjs";
 import { button, eventually, switchOf } from "./words.mjs";
 
@@ -36,7 +36,9 @@ async function startPredicting(page) {
   await ruleSays(page, /^What does Vega do\?/);
 }
 
-pageTest("the README's experiment strikes out a rule, compares the two runs, and finds a failure", { ...LAPTOP, hash: "#home/paxos" }, async ({ page }) => {
+const then = journey("the first steps", LAPTOP);
+
+then("the README's experiment strikes out a rule, compares the two runs, and finds a failure", { hash: "#home/paxos" }, async ({ page }) => {
   await button(page, "What if…").click();
   await page.getByRole("menuitem", { name: "Adopt a reported value" }).click();
   await headlineSays(page, /so Rome is chosen/);
@@ -55,7 +57,7 @@ pageTest("the README's experiment strikes out a rule, compares the two runs, and
   await headlineSays(page, /^Agreement is violated/);
 });
 
-pageTest("a restarted coordinator ends the wait, and Predict then asks a question", LAPTOP, async ({ page }) => {
+then("a restarted coordinator ends the wait, and Predict then asks a question", { hash: `${LAPTOP.hash}/healthy`, waitFor: 'h1:text-is("Two-phase commit")' }, async ({ page }) => {
   await playScenario(page, "Coordinator crashes", 3);
   await showsRule(page, /^Orion's timer expires/, /keep waiting/);
   await button(page, "Step").click();
@@ -66,12 +68,14 @@ pageTest("a restarted coordinator ends the wait, and Predict then asks a questio
   await startPredicting(page);
 });
 
-pageTest("“Getting started” shows the rule of Orion's vote", { ...LAPTOP, hash: "#home/raft" }, async ({ page }) => {
+then("“Getting started” shows the rule of Orion's vote", { hash: "#home/raft/healthy", waitFor: 'h1:text-is("Raft")' }, async ({ page }) => {
   await playScenario(page, "Leader crashes", 3);
   await showsRule(page, /^Orion receives RequestVote/, /grant/);
 });
 
-pageTest("the tour explains a violation by its rule, and marks a wrong prediction", LAPTOP, async ({ page }) => {
+const onTour = journey("the tour", LAPTOP);
+
+onTour("the tour explains a violation by its rule, and marks a wrong prediction", async ({ page }) => {
   const policy = page.getByRole("combobox", { name: "If no decision arrives" });
   await switchOf(page, "The network is reliable").click();
   await headlineSays(page, /resent its decision/);
@@ -91,7 +95,7 @@ pageTest("the tour explains a violation by its rule, and marks a wrong predictio
   await ruleSays(page, /This test ruled out your answer/);
 });
 
-pageTest("the tour composes two runs of Paxos, in which the order of messages decides the value", { ...LAPTOP, hash: "#home/paxos" }, async ({ page }) => {
+onTour("the tour composes two runs of Paxos, in which the order of messages decides the value", { hash: "#home/paxos/healthy", waitFor: 'h1:text-is("Paxos")' }, async ({ page }) => {
   const choose = async (/** @type {string} */ node, /** @type {string} */ name, /** @type {RegExp} */ headline) => {
     await button(page, `Actions for ${node}…`).click();
     await page.getByRole("menuitem", { name }).first().click();

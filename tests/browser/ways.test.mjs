@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
-import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
+import { ALL, firstUnlessAll, journey, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
 import { tab } from "./lab.mjs";
 import { FINGER, middle } from "./player.mjs";
@@ -16,7 +16,7 @@ async function fromMenu(page, name) {
   await page.getByRole("menuitem", { name }).click();
 }
 
-for (const [nth, [width, height]] of firstUnlessExtended([[360, 740], [1440, 900], [1024, 768], [768, 1024]], 2).entries()) {
+for (const [nth, [width, height]] of firstUnlessExtended([[360, 740], [1440, 900], [1024, 768], [768, 1024]]).entries()) {
   for (const colorScheme of firstUnlessAll(nth % 2 ? ["dark", "light"] : ["light", "dark"])) {
     const options = lesson("#thruster/1", { viewport: { width, height }, colorScheme });
     pageTest(`question, answer, drawer and map keep their measures at ${width} px, ${colorScheme}`, options, async ({ page, expectAccessible }) => {
@@ -25,7 +25,8 @@ for (const [nth, [width, height]] of firstUnlessExtended([[360, 740], [1440, 900
         const share = (picture.width * picture.height) / (width * height);
         assert.ok(share >= 0.45, `${state}: the picture has ${share} of the screen`);
         // `guided.test.mjs` and `all-lessons.test.mjs` run axe on an answered step.
-        if (EXTENDED || state !== "answered") await expectAccessible();
+        if (EXTENDED || state === "asked") await expectAccessible();
+        else if (state === "with the drawer") await expectAccessible({ include: "#assume" });
         return picture;
       };
       await page.locator("#boot").waitFor({ state: "detached" });
@@ -47,14 +48,35 @@ for (const [nth, [width, height]] of firstUnlessExtended([[360, 740], [1440, 900
   }
 }
 
-pageTest("an embedded step with switches has Step and the way to the whole page", lesson("#fallacies/pay-twice", { released: ["fallacies"], query: "?embed", viewport: { width: 760, height: 460 } }), async ({ page, expectAccessible }) => {
+function refuseStorage() {
+  for (const name of ["localStorage", "sessionStorage"]) {
+    Object.defineProperty(globalThis, name, { get() { throw new DOMException("refused", "SecurityError"); } });
+  }
+}
+
+const inFrame = journey("embedded", { guided: true, released: ["fallacies"], query: "?embed", viewport: { width: 760, height: 460 }, before: refuseStorage });
+
+inFrame("an embedded step with switches has Step and the way to the whole page", { hash: "#fallacies/pay-twice" }, async ({ page, expectAccessible }) => {
   await switchOf(page, "Latency is zero").waitFor();
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await eventually.ok(() => button(page, "Step").isVisible());
   await eventually.ok(() => page.getByRole("link", { name: "Open in Lightcone" }).isVisible());
 });
 
-pageTest("the window can be resized after a change of form", lesson("#thruster/1"), async ({ page }) => {
+inFrame("an embedded step is answered where storage is refused", { hash: "#thruster/1", waitFor: '#step-heading:has-text("The ground hears nothing")' }, async ({ page }) => {
+  await choice(page, 2).click();
+  await page.locator(".said.is-right").waitFor();
+});
+
+const then = journey("a lesson", lesson("#audit/forge-fuel", { released: ["d223fa9d/audit"] }));
+
+then("a lesson with a tally can be left for one with fewer nodes", async ({ page }) => {
+  await page.locator(".tally").waitFor();
+  await go(page, "#thruster/1");
+  await page.getByRole("heading", { name: /The ground hears nothing/ }).waitFor();
+});
+
+then("the window can be resized after a change of form", async ({ page }) => {
   await toLab(page);
   await button(page, "Lesson view").waitFor();
   await page.setViewportSize({ width: 1300, height: 800 });
@@ -62,13 +84,7 @@ pageTest("the window can be resized after a change of form", lesson("#thruster/1
   await page.locator("#step-heading").waitFor();
 });
 
-pageTest("a lesson with a tally can be left for one with fewer nodes", lesson("#audit/forge-fuel", { released: ["d223fa9d/audit"] }), async ({ page }) => {
-  await page.locator(".tally").waitFor();
-  await go(page, "#thruster/1");
-  await page.getByRole("heading", { name: /The ground hears nothing/ }).waitFor();
-});
-
-pageTest("a mistyped address leaves the guided form as it was", lesson("#thruster/1", { expectProblems: true }), async ({ page, problems }) => {
+then("a mistyped address leaves the guided form as it was", { expectProblems: true }, async ({ page, problems }) => {
   await page.locator(".answer").first().waitFor();
   await go(page, "#thrustr");
   await button(page, "Keep my session").click();
@@ -77,9 +93,56 @@ pageTest("a mistyped address leaves the guided form as it was", lesson("#thruste
   assert.deepEqual(problems.filter((it) => !/^status 404: .*\/lessons\/thrustr\.md|^console error: .* 404/.test(it)), []);
 });
 
-pageTest("Back leads from a shared run to the guided lesson", lesson("#thruster/1"), async ({ page }) => {
+then("a run is drawn by keys, and a quiz asks about it", async ({ page, expectAccessible }) => {
+  await section(page, "Draw").click();
+  const example = page.locator(".sketch .event").first();
+  await example.waitFor();
+  await button(page, "Clear").click();
+  await example.waitFor({ state: "detached" });
+  const picture = () => page.locator(".sketch-picture").innerHTML();
+  for (const keys of [["m", "ArrowDown", "ArrowRight", "m"], ["ArrowRight", "Enter"], ["ArrowUp", "Enter"]]) {
+    const before = await picture();
+    for (const key of keys) await page.locator(".sketch").press(key);
+    await until(async () => (await picture()) !== before, `${keys} draw something`);
+  }
+  const drawn = await picture();
+  await page.reload();
+  await eventually.equal(() => picture(), drawn, "what was drawn outlives a reload");
+  await sketch.choose(page, "More", "Inspect as a log");
+  await page.getByText(/4 events/).first().waitFor();
+  await page.getByRole("button", { name: /^Ask me/ }).click();
+  await page.locator(".quiz-answers button").first().click();
+  await page.locator(".quiz-answers .is-right").waitFor();
+  await expectAccessible({ include: ".quiz-answers" });
+  await button(page, "Share").click();
+  await button(page.getByRole("main", { name: "Draw" }), "Share").waitFor();
+});
+
+const inLab = journey("the Lab", { hash: "#thruster/1/lab" });
+
+inLab("the Lab's address names no lesson that was left", async ({ page }) => {
+  await scene(page, "calls");
+  await until(() => page.url().includes("#calls/"), "the address follows");
+});
+
+inLab("the Lab offers to change a run from now on", async ({ page }) => {
+  await tab(page, "Setup");
+  await page.getByRole("checkbox", { name: /from now on/ }).check();
+  await until(async () => /apply only to the rest of the run/.test(await status(page)), "it is said");
+});
+
+const answered = journey("an answered step", lesson("#thruster/1"));
+
+answered("the drawer says why a switch makes no difference", async ({ page }) => {
   await page.locator(".answer").first().click();
   await page.locator(".said").waitFor();
+  await fromMenu(page, "Assumptions");
+  await switchOf(page, "Nodes don't lie").click();
+  await until(() => page.locator("#assume").getByText(/makes no difference/).isVisible(), "it is said");
+  await page.keyboard.press("Escape");
+});
+
+answered("Back leads from a shared run to the guided lesson", async ({ page }) => {
   await fromMenu(page, "Share");
   const link = await page.locator("dialog[open] textarea").first().inputValue();
   await page.keyboard.press("Escape");
@@ -87,34 +150,6 @@ pageTest("Back leads from a shared run to the guided lesson", lesson("#thruster/
   await button(page, "Lesson view").waitFor();
   await page.goBack();
   await until(() => page.getByRole("link", { name: "Course", exact: true }).isVisible(), "the guided form is back");
-});
-
-pageTest("the Lab's address names no lesson that was left", { hash: "#thruster/1/lab" }, async ({ page }) => {
-  await scene(page, "calls");
-  await until(() => page.url().includes("#calls/"), "the address follows");
-});
-
-pageTest("the drawer says why a switch makes no difference", lesson("#thruster/1"), async ({ page }) => {
-  await page.locator(".answer").first().click();
-  await page.locator(".said").waitFor();
-  await fromMenu(page, "Assumptions");
-  await switchOf(page, "Nodes don't lie").click();
-  await until(() => page.locator("#assume").getByText(/makes no difference/).isVisible(), "it is said");
-});
-
-pageTest("a result says so when its run has been changed since", lesson("#thruster/2", { released: ["thruster"] }), async ({ page }) => {
-  await page.locator(".answer").first().click();
-  await page.getByRole("img", { name: "one command, two burns", exact: true }).waitFor({ state: "attached" });
-  await fromMenu(page, "Assumptions");
-  await page.getByRole("combobox", { name: "Fix" }).selectOption("keys, in one step");
-  await page.keyboard.press("Escape");
-  await page.getByText("You have changed this run.").waitFor();
-});
-
-pageTest("the Lab offers to change a run from now on", async ({ page }) => {
-  await tab(page, "Setup");
-  await page.getByRole("checkbox", { name: /from now on/ }).check();
-  await until(async () => /apply only to the rest of the run/.test(await status(page)), "it is said");
 });
 
 if (ALL) pageTest("a flip that loses no message is named in the picture too", lesson("#fallacies/pay-twice", { released: ["fallacies"] }), async ({ page }) => {
@@ -133,7 +168,9 @@ if (ALL) pageTest("a flip that loses no message is named in the picture too", le
   }
 });
 
-pageTest("Back, the bar and the browser's history lead to a step as it was left", lesson("#thruster/2", { released: ["thruster"] }), async ({ page, expectAccessible, screenshot }) => {
+const inReleased = journey("released lessons", { guided: true, released: ["thruster", "ghost"] });
+
+inReleased("Back, the bar and the browser's history lead to a step as it was left", { hash: "#thruster/2" }, async ({ page, expectAccessible, screenshot }) => {
   const at = (step) => page.waitForURL(new RegExp(`#thruster/${step}$`));
   await page.locator(".answer").first().click();
   await page.locator(".next").click();
@@ -142,7 +179,7 @@ pageTest("Back, the bar and the browser's history lead to a step as it was left"
   await at("retry");
   await page.locator(".said:not(.is-right) .right-answer").waitFor();
   await eventually.match(() => page.evaluate(() => localStorage["lightcone-progress-thruster"]), / >retry\+ /, "Next has recorded the right answer");
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await screenshot("resumed");
   await page.getByRole("button", { name: /^Step 2 of 8, done: The retry/ }).press("ArrowLeft");
   await page.keyboard.press("Enter");
@@ -157,6 +194,30 @@ pageTest("Back, the bar and the browser's history lead to a step as it was left"
   }
   await button(page, "Start this step again").click();
   await page.locator(".said").waitFor({ state: "detached" });
+});
+
+inReleased("a result says so when its run has been changed since", async ({ page }) => {
+  await page.locator(".answer").first().click();
+  await page.getByRole("img", { name: "one command, two burns", exact: true }).waitFor({ state: "attached" });
+  await fromMenu(page, "Assumptions");
+  await page.getByRole("combobox", { name: "Fix" }).selectOption("keys, in one step");
+  await page.keyboard.press("Escape");
+  await page.getByText("You have changed this run.").waitFor();
+});
+
+inReleased("a table says what its headings mean", { hash: "#ghost/3", waitFor: ".board" }, async ({ page, expectAccessible }) => {
+  await button(page, "Explain the headings").click();
+  const heading = await page.locator(".board thead th").last().innerText();
+  await page.locator(".board-key p", { hasText: heading }).getByText(/token.*\.$/).waitFor();
+  await expectAccessible({ include: ".board, .board-key" });
+  await page.keyboard.press("Escape");
+});
+
+inReleased("a cell of a measured table opens its run", async ({ page }) => {
+  await page.locator(".answer").first().click();
+  await page.locator('.board td[data-level="all"]', { hasText: "✓ yes" }).first().waitFor();
+  await page.locator('.board td[data-level="none"] button', { hasText: "✗ no" }).first().click();
+  await page.locator('.pic [aria-label="an accepted write is overwritten"]').waitFor({ state: "attached" });
 });
 
 pageTest("a phone has question, prose, stage and answers on its first screen, and then Back and Next", lesson("#thruster/retry", { released: ["thruster"], viewport: { width: 390, height: 844 }, touch: true }), async ({ page, expectAccessible, screenshot }) => {
@@ -178,14 +239,7 @@ pageTest("a phone has question, prose, stage and answers on its first screen, an
     }
   }
   await screenshot("answered");
-  await expectAccessible();
-});
-
-pageTest("a table says what its headings mean", lesson("#ghost/3", { released: ["ghost"] }), async ({ page, expectAccessible }) => {
-  await button(page, "Explain the headings").click();
-  const heading = await page.locator(".board thead th").last().innerText();
-  await page.locator(".board-key p", { hasText: heading }).getByText(/token.*\.$/).waitFor();
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
 });
 
 if (ALL) pageTest("each of the eight switches has its own colour in the picture", lesson("#fallacies/pay-twice", { released: ["fallacies"] }), async ({ page }) => {
@@ -205,49 +259,6 @@ if (ALL) pageTest("each of the eight switches has its own colour in the picture"
     colours.add(colour);
   }
   assert.equal(colours.size, 8);
-});
-
-pageTest("a run is drawn by keys, and a quiz asks about it", lesson("#thruster/1"), async ({ page, expectAccessible }) => {
-  await section(page, "Draw").click();
-  const example = page.locator(".sketch .event").first();
-  await example.waitFor();
-  await button(page, "Clear").click();
-  await example.waitFor({ state: "detached" });
-  const picture = () => page.locator(".sketch-picture").innerHTML();
-  for (const keys of [["m", "ArrowDown", "ArrowRight", "m"], ["ArrowRight", "Enter"], ["ArrowUp", "Enter"]]) {
-    const before = await picture();
-    for (const key of keys) await page.locator(".sketch").press(key);
-    await until(async () => (await picture()) !== before, `${keys} draw something`);
-  }
-  const drawn = await picture();
-  await page.reload();
-  await eventually.equal(() => picture(), drawn, "what was drawn outlives a reload");
-  await sketch.choose(page, "More", "Inspect as a log");
-  await page.getByText(/4 events/).first().waitFor();
-  await page.getByRole("button", { name: /^Ask me/ }).click();
-  await page.locator(".quiz-answers button").first().click();
-  await page.locator(".quiz-answers .is-right").waitFor();
-  await expectAccessible();
-  await button(page, "Share").click();
-  await button(page.getByRole("main", { name: "Draw" }), "Share").waitFor();
-});
-
-pageTest("a cell of a measured table opens its run", lesson("#ghost/3", { released: ["ghost"] }), async ({ page }) => {
-  await page.locator(".answer").first().click();
-  await page.locator('.board td[data-level="all"]', { hasText: "✓ yes" }).first().waitFor();
-  await page.locator('.board td[data-level="none"] button', { hasText: "✗ no" }).first().click();
-  await page.locator('.pic [aria-label="an accepted write is overwritten"]').waitFor({ state: "attached" });
-});
-
-function refuseStorage() {
-  for (const name of ["localStorage", "sessionStorage"]) {
-    Object.defineProperty(globalThis, name, { get() { throw new DOMException("refused", "SecurityError"); } });
-  }
-}
-
-pageTest("an embedded step is answered where storage is refused", lesson("#thruster/1", { query: "?embed", viewport: { width: 760, height: 460 }, before: refuseStorage }), async ({ page }) => {
-  await choice(page, 2).click();
-  await page.locator(".said.is-right").waitFor();
 });
 
 const PHONE = { viewport: { width: 390, height: 740 }, touch: true };

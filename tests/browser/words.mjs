@@ -40,6 +40,13 @@ export async function scene(page, id) {
   await settled(page);
 }
 
+/** Opens a scene at its start, without the changes of an earlier visit. */
+export async function freshScene(page, id) {
+  await scene(page, id);
+  await button(page, "Reset").dispatchEvent("click");
+  await at(page, 0);
+}
+
 /** Takes turns. Only the last is a click of the mouse, since the page would draw after each. */
 export async function step(page, times = 1) {
   const press = (it, times) => {

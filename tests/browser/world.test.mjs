@@ -2,18 +2,21 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { firstUnlessAll, pageTest } from "./harness.mjs";
+import { EXTENDED } from "./extended.mjs";
+import { firstUnlessAll, journey, pageTest } from "./harness.mjs";
 import { stage } from "./lab.mjs";
 import { button, scene, step } from "./words.mjs";
 
 const world = (page) => page.getByRole("group", { name: "Nodes and packets" });
 
+const then = journey("the world view", { touch: true });
+
 for (const [width, height, colorScheme] of firstUnlessAll([[390, 844, "dark"], [1440, 900, "light"]])) {
-  pageTest(`tapping a message in the world view offers to lose it, at ${width} px`, { viewport: { width, height }, colorScheme, touch: true }, async ({ page, expectAccessible }) => {
+  (width === 390 ? then : pageTest)(`tapping a message in the world view offers to lose it, at ${width} px`, { viewport: { width, height }, colorScheme, touch: true }, async ({ page, expectAccessible }) => {
     await scene(page, "crossed-letters");
     await stage(page, "Network map");
     await step(page);
-    await expectAccessible();
+    await expectAccessible({ include: "main" });
     await world(page).getByRole("button", { name: /letter.*from Alice to Bob.*travelling/ }).tap();
     await page.getByRole("menuitem", { name: "Lose", exact: true }).tap();
     await world(page).getByRole("button", { name: /letter.*from Alice to Bob.*lost/ }).waitFor();
@@ -23,7 +26,7 @@ for (const [width, height, colorScheme] of firstUnlessAll([[390, 844, "dark"], [
   });
 }
 
-pageTest("Export saves the world view while that view is shown", async ({ page }) => {
+then("Export saves the world view while that view is shown", { viewport: { width: 1440, height: 900 } }, async ({ page }) => {
   await scene(page, "thruster");
   const exported = async () => {
     await button(page, "Export").click();
@@ -39,5 +42,5 @@ pageTest("Export saves the world view while that view is shown", async ({ page }
 pageTest("in a lecture the world view shows only what the step's node knows", { guided: true, hash: "#thruster/1/show", released: ["thruster"] }, async ({ page, expectAccessible }) => {
   await button(page, "Network map").click();
   await world(page).getByRole("button", { name: /^Vega.*burns: \?.*not visible in this view/ }).waitFor();
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
 });

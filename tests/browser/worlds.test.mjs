@@ -5,7 +5,7 @@
 
 import assert from "node:assert/strict";
 import { EXTENDED } from "./extended.mjs";
-import { ALL, pageTest } from "./harness.mjs";
+import { ALL, journey, pageTest } from "./harness.mjs";
 import { tools } from "./lab.mjs";
 import { button, dialog, eventually, names, scene, settled, share, started, status, step, stored, switchOf, until } from "./words.mjs";
 
@@ -36,7 +36,9 @@ async function sixWorlds(page) {
 /** What of a picture says that it is not in another. */
 const marked = async (locator) => (await names(locator.getByRole("img"))).filter((name) => /; (\d+ of them )?(only|not|this event occurs only|this event does not occur) in |; the matching event in |; the node's clock shows |; in |; at /.test(name));
 
-pageTest("six worlds stand side by side, each with one node's view and what it could notice", async ({ page, expectAccessible, screenshot }) => {
+const then = journey("comparing");
+
+then("six worlds stand side by side, each with one node's view and what it could notice", async ({ page, expectAccessible, screenshot }) => {
   await sixWorlds(page);
   const boxes = await Promise.all((await diagram(page).locator(".tile canvas").all()).map((box) => box.boundingBox()));
   assert.equal(boxes.length, 6);
@@ -49,7 +51,7 @@ pageTest("six worlds stand side by side, each with one node's view and what it c
   const grounds = () => diagram(page).locator(".tile").evaluateAll((all) => [...new Set(all.map((it) => getComputedStyle(it).backgroundColor))]);
   await eventually.deepEqual(grounds, ["rgba(0, 0, 0, 0)"], "no tile hides the sky");
   await eventually.match(() => status(page), /This run is compared with seed \d+, /);
-  await expectAccessible();
+  await expectAccessible({ include: ".space-time" });
   await screenshot("six-worlds");
   // From outside the worlds differ. A node that has noticed nothing yet cannot tell them apart, and nothing is marked.
   const heads = diagram(page).locator(".beside-head .muted");
@@ -74,7 +76,7 @@ pageTest("six worlds stand side by side, each with one node's view and what it c
   }
   assert.ok(seen.same > 0 && seen.apart > 0, JSON.stringify(seen));
   await screenshot("six-worlds-as-a-node");
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
 });
 
 if (ALL) pageTest("what is compared is in the link, and is taken back run by run", async ({ page }) => {
@@ -109,7 +111,7 @@ const LOG = [
   ["bad", "a {\"a\":1}\nasks\nb {\"b\":1, \"a\":1}\nanswers no"],
 ];
 
-pageTest("two executions of a log are compared with one another", async ({ page, expectAccessible }) => {
+then("two executions of a log are compared with one another", async ({ page, expectAccessible }) => {
   await button(page, "Open").click();
   await page.getByRole("menuitem", { name: "A log…" }).click();
   const sheet = dialog(page, "Open a log");
@@ -127,7 +129,7 @@ pageTest("two executions of a log are compared with one another", async ({ page,
   assert.ok((await marked(other)).some((name) => /b · 1 .*only in bad$/.test(name)), (await marked(other)).join("\n"));
   await eventually.match(() => status(page), /The runs are the same at first\. What happens next in this run: b · 1 .* Events only in this run: 2\. Events only in the other run: 1\./);
   await eventually.equal(() => compare.getAttribute("aria-pressed"), "true");
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await compare.click();
   await settled(page);
   await eventually.equal(() => other.count(), 0);

@@ -2,17 +2,20 @@
 
 import assert from "node:assert/strict";
 import { code as editor } from "./editor.mjs";
-import { pageTest } from "./harness.mjs";
+import { EXTENDED } from "./extended.mjs";
+import { journey, pageTest } from "./harness.mjs";
 import { GAP } from "./solutions.mjs";
 import { button, copied, dialog, eventually } from "./words.mjs";
 
 const TITLE = "Rust exercises";
 
-/** Opens the exercises from the Lab's menu. */
+/** Opens the exercises from the Lab's menu, unless they are open. */
 async function write(page) {
-  await button(page, "Open").click();
-  await page.getByRole("menuitem", { name: TITLE }).click();
   const sheet = dialog(page, TITLE);
+  if (!(await sheet.isVisible())) {
+    await button(page, "Open").click();
+    await page.getByRole("menuitem", { name: TITLE }).click();
+  }
   await sheet.waitFor();
   return { sheet, code: editor(sheet), says: sheet.getByRole("status").first() };
 }
@@ -23,7 +26,9 @@ async function answer({ code, says }, text, expected) {
   await says.getByText(expected).waitFor();
 }
 
-pageTest("a clock is written, and what is wrong is answered by the smallest run", async ({ page, expectAccessible, screenshot }) => {
+const then = journey("the exercises");
+
+then("a clock is written, and what is wrong is answered by the smallest run", async ({ page, expectAccessible, screenshot }) => {
   const open = await write(page);
   await open.says.getByText("Not written yet.").waitFor();
   const given = await open.code.text();
@@ -42,9 +47,10 @@ pageTest("a clock is written, and what is wrong is answered by the smallest run"
   await answer(open, filled("self.time = self.time.max(seen) + 1;\n        self.time"), /^Done. Your code passed every test.* always had the smaller timestamp/);
   await button(open.sheet, "✓ Lamport's clock").waitFor();
   await button(open.sheet, "Next: The vector clock").waitFor();
+  await button(open.sheet, "Start over").click();
 });
 
-pageTest("output stands beside its event, a panic names its line, and tests are run", async ({ page, expectAccessible }) => {
+then("output stands beside its event, a panic names its line, and tests are run", async ({ page, expectAccessible }) => {
   const open = await write(page);
   await open.says.getByText("Not written yet.").waitFor();
   const given = await open.code.text();
@@ -59,10 +65,10 @@ pageTest("output stands beside its event, a panic names its line, and tests are 
   await eventually.match(() => event("Orion gets a message from Lyra").innerText(), /· 6\s*\[line 16\] seen = 1$/);
   await open.sheet.getByText(/failed: line 19: assertion/).waitFor();
   await open.sheet.getByText(/was not run: line 20/).waitFor();
-  await expectAccessible({ include: "#write" });
+  if (EXTENDED) await expectAccessible({ include: "#write" });
 });
 
-pageTest("two hints come before a solution, whose run has four satellites and a partition", async ({ page, screenshot }) => {
+then("two hints come before a solution, whose run has four satellites and a partition", async ({ page, screenshot }) => {
   const open = await write(page);
   await button(open.sheet, "Causal delivery").click();
   await open.sheet.getByText(/^Each node broadcasts messages called notes/).first().waitFor();
@@ -92,7 +98,24 @@ pageTest("two hints come before a solution, whose run has four satellites and a 
   assert.ok(task.y > 60, `at the end of the text the task stands at ${task.y}`);
 });
 
-pageTest("the text outlives the page, and starting over can be taken back", async ({ page }) => {
+then("Escape first lets Tab leave the editor, and only then closes the dialog", async ({ page }) => {
+  const { code, says, sheet } = await write(page);
+  await button(sheet, "The vector clock").click();
+  await says.getByText("Not written yet.").waitFor();
+  await code.fill("a");
+  await code.press("Escape");
+  await page.keyboard.press("Tab");
+  await sheet.locator("button:focus").waitFor();
+  assert.equal(await code.text(), "a");
+  // A caret that the user has not moved is no use of the editor.
+  await code.select(0, 0);
+  await code.press("Escape");
+  await sheet.waitFor({ state: "hidden" });
+});
+
+const withOwn = journey("own code", { permissions: ["clipboard-read", "clipboard-write"] });
+
+withOwn("the text outlives the page, and starting over can be taken back", async ({ page }) => {
   const open = await write(page);
   await open.says.getByText("Not written yet.").waitFor();
   const given = await open.code.text();
@@ -114,39 +137,7 @@ pageTest("the text outlives the page, and starting over can be taken back", asyn
   await eventually.match(() => open.code.text(), /mine$/);
 });
 
-pageTest("the passing version can be restored after an edit and a reload, and the edit is kept", { hash: "#write=lamport" }, async ({ page }) => {
-  const open = { code: editor(page), says: dialog(page, TITLE).getByRole("status").first() };
-  const restore = button(page, "Restore passing version");
-  await open.says.getByText("Not written yet.").waitFor();
-  const passing = (await open.code.text()).replace(GAP, "self.time += 1; self.time").replace(GAP, "self.time = self.time.max(seen) + 1; self.time");
-  await answer(open, passing, /^Done/);
-  assert.equal(await restore.count(), 0);
-  await answer(open, "// emptied", "“Start over” brings that back");
-  await page.reload();
-  await page.locator("#boot").waitFor({ state: "detached" });
-  await restore.dblclick();
-  await open.says.getByText(/^Done/).waitFor();
-  assert.equal(await open.code.text(), passing);
-  await button(page, "Restore my code").click();
-  await eventually.equal(() => open.code.text(), "// emptied");
-});
-
-pageTest("hints leave the editor its height, and can be closed", { hash: "#write=replica", viewport: { width: 1366, height: 657 } }, async ({ page, expectAccessible }) => {
-  const height = async () => (await page.locator("#write code-editor").boundingBox()).height;
-  await page.getByText("Not written yet.").waitFor();
-  await editor(page).box.waitFor();
-  const before = await height();
-  for (const name of ["Show a hint", "Show another hint"]) await button(page, name).click();
-  await page.getByText("Hint 2.").waitFor();
-  assert.equal(await height(), before);
-  await expectAccessible({ include: "#write" });
-  await button(page, "Hide the hints").click();
-  await page.getByText("Hint 2.").waitFor({ state: "hidden" });
-  await page.keyboard.press("Enter");
-  await page.getByText("Hint 2.").waitFor();
-});
-
-pageTest("a link brings a text beside one's own", { permissions: ["clipboard-read", "clipboard-write"] }, async ({ page, another, url }) => {
+withOwn("a link brings a text beside one's own", async ({ page, another, url }) => {
   const open = await write(page);
   await open.says.getByText("Not written yet.").waitFor();
   await open.code.fill(`${await open.code.text()}\n// to be sent`);
@@ -163,23 +154,45 @@ pageTest("a link brings a text beside one's own", { permissions: ["clipboard-rea
   await eventually.equal(() => code.text(), "// my own");
 });
 
-pageTest("Escape first lets Tab leave the editor, and only then closes the dialog", async ({ page }) => {
-  const { code, says, sheet } = await write(page);
-  await says.getByText("Not written yet.").waitFor();
-  await code.fill("a");
-  await code.press("Escape");
-  await page.keyboard.press("Tab");
-  await sheet.locator("button:focus").waitFor();
-  assert.equal(await code.text(), "a");
-  // A caret that the user has not moved is no use of the editor.
-  await code.select(0, 0);
-  await code.press("Escape");
-  await sheet.waitFor({ state: "hidden" });
+const byAddress = journey("by address");
+
+byAddress("the passing version can be restored after an edit and a reload, and the edit is kept", { hash: "#write=lamport" }, async ({ page }) => {
+  const open = { code: editor(page), says: dialog(page, TITLE).getByRole("status").first() };
+  const restore = button(page, "Restore passing version");
+  await open.says.getByText("Not written yet.").waitFor();
+  const passing = (await open.code.text()).replace(GAP, "self.time += 1; self.time").replace(GAP, "self.time = self.time.max(seen) + 1; self.time");
+  await answer(open, passing, /^Done/);
+  assert.equal(await restore.count(), 0);
+  await answer(open, "// emptied", "“Start over” brings that back");
+  await page.reload();
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await restore.dblclick();
+  await open.says.getByText(/^Done/).waitFor();
+  assert.equal(await open.code.text(), passing);
+  await button(page, "Restore my code").click();
+  await eventually.equal(() => open.code.text(), "// emptied");
 });
 
-const PHONE = { guided: true, hash: "#write=lease", viewport: { width: 360, height: 740 } };
+byAddress("hints leave the editor its height, and can be closed", { hash: "#write=replica", viewport: { width: 1366, height: 657 } }, async ({ page, expectAccessible }) => {
+  const height = async () => (await page.locator("#write code-editor").boundingBox()).height;
+  await page.getByText("Not written yet.").waitFor();
+  await editor(page).box.waitFor();
+  const before = await height();
+  for (const name of ["Show a hint", "Show another hint"]) await button(page, name).click();
+  await page.getByText("Hint 2.").waitFor();
+  assert.equal(await height(), before);
+  await expectAccessible({ include: "#write" });
+  await button(page, "Hide the hints").click();
+  await page.getByText("Hint 2.").waitFor({ state: "hidden" });
+  await page.keyboard.press("Enter");
+  await page.getByText("Hint 2.").waitFor();
+});
 
-pageTest("on a phone the open exercise's tab is in view", { ...PHONE, hash: "#write=replica" }, async ({ page }) => {
+const PHONE = { guided: true, touch: true, viewport: { width: 360, height: 740 } };
+
+const onPhone = journey("on a phone", PHONE);
+
+onPhone("on a phone the open exercise's tab is in view", { hash: "#write=replica" }, async ({ page }) => {
   const tab = page.locator(".write-choice [aria-pressed=true]");
   const isInView = () => tab.evaluate((it) => it.getBoundingClientRect().left >= 0 && it.getBoundingClientRect().right <= innerWidth);
   await eventually.equal(isInView, true);
@@ -188,10 +201,10 @@ pageTest("on a phone the open exercise's tab is in view", { ...PHONE, hash: "#wr
   await eventually.equal(isInView, true);
 });
 
-pageTest("on a phone the task folds away, lines wrap, keys type symbols and the verdict stays below the code", { ...PHONE, touch: true }, async ({ page, expectAccessible }) => {
+onPhone("on a phone the task folds away, lines wrap, keys type symbols and the verdict stays below the code", { hash: "#write=lease" }, async ({ page, expectAccessible }) => {
   const [code, task, frame] = [editor(page), page.locator("#write .task"), page.locator("#write code-editor")];
+  await eventually.match(code.text, /^\/\/ exercise: lease/);
   await page.getByText("Not written yet.").waitFor();
-  await code.box.waitFor();
   assert.ok(await frame.evaluate((it) => parseFloat(getComputedStyle(it).fontSize) >= 14));
   await frame.tap();
   await task.waitFor({ state: "hidden" });
@@ -213,7 +226,7 @@ pageTest("on a phone the task folds away, lines wrap, keys type symbols and the 
   await page.locator('.answer[aria-busy="false"]').waitFor({ state: "attached" });
   await button(page, "The task").tap();
   await task.waitFor();
-  await expectAccessible({ include: "#write" });
+  if (EXTENDED) await expectAccessible({ include: "#write" });
 });
 
 pageTest("an older tab keeps the code that another tab has written", { hash: "#write=lamport", fresh: true }, async ({ page, another }) => {
