@@ -109,7 +109,7 @@ async function load(options) {
 async function moveTo(page, { viewport, colorScheme, reducedMotion, hash, waitFor }) {
   if (viewport) await page.setViewportSize(viewport);
   if (colorScheme || reducedMotion) await page.emulateMedia({ colorScheme, reducedMotion });
-  if (hash !== undefined) await follow(page, hash);
+  if (hash !== undefined) await settled(page).then(() => follow(page, hash));
   if (waitFor) await page.waitForSelector(waitFor);
   await settled(page);
 }

@@ -24,7 +24,7 @@ for (const [nth, [width, height]] of firstUnlessExtended([[360, 740], [1440, 900
         const picture = await page.locator(".pic").boundingBox();
         const share = (picture.width * picture.height) / (width * height);
         assert.ok(share >= 0.45, `${state}: the picture has ${share} of the screen`);
-        // `guided.test.mjs` and `all-lessons.test.mjs` run axe on an answered step.
+        // `guided.test.mjs` runs axe on an answered step.
         if (EXTENDED || state === "asked") await expectAccessible();
         else if (state === "with the drawer") await expectAccessible({ include: "#assume" });
         return picture;
@@ -42,7 +42,7 @@ for (const [nth, [width, height]] of firstUnlessExtended([[360, 740], [1440, 900
       await page.keyboard.press("Escape");
       await page.getByRole("link", { name: "Course", exact: true }).click();
       await page.locator(".module").waitFor();
-      // `front.test.mjs` runs axe on the map in the dark theme.
+      // `access.test.mjs` runs axe on the map in the dark theme.
       if (EXTENDED || colorScheme === "light") await expectAccessible();
     });
   }
@@ -88,9 +88,18 @@ then("a mistyped address leaves the guided form as it was", { expectProblems: tr
   await page.locator(".answer").first().waitFor();
   await go(page, "#thrustr");
   await button(page, "Keep my session").click();
-  await eventually.ok(() => page.getByRole("link", { name: "Course", exact: true }).isVisible());
+  await page.locator("#step-heading").waitFor();
+  assert.equal(await button(page, "Lesson view").count(), 0);
   // The name could be that of a teacher's own lesson, so the page looks for its file.
   assert.deepEqual(problems.filter((it) => !/^status 404: .*\/lessons\/thrustr\.md|^console error: .* 404/.test(it)), []);
+});
+
+then("an answer enables Assumptions in a menu that was built before it", async ({ page }) => {
+  await page.locator(".answer").first().click();
+  await page.locator(".said").waitFor();
+  await fromMenu(page, "Assumptions");
+  await page.locator("#assume").waitFor();
+  await page.keyboard.press("Escape");
 });
 
 then("a run is drawn by keys, and a quiz asks about it", async ({ page, expectAccessible }) => {
@@ -149,7 +158,8 @@ answered("Back leads from a shared run to the guided lesson", async ({ page }) =
   await go(page, new URL(link).hash);
   await button(page, "Lesson view").waitFor();
   await page.goBack();
-  await until(() => page.getByRole("link", { name: "Course", exact: true }).isVisible(), "the guided form is back");
+  await button(page, "Lesson view").waitFor({ state: "detached" });
+  await page.locator("#step-heading").waitFor();
 });
 
 if (ALL) pageTest("a flip that loses no message is named in the picture too", lesson("#fallacies/pay-twice", { released: ["fallacies"] }), async ({ page }) => {

@@ -8,6 +8,7 @@ use lightcone_app::{Dialog, PageMsg, Panel, puzzle_step};
 
 use crate::kit::el::{El, el};
 use crate::kit::frame;
+use crate::kit::memo::Memo;
 use crate::kit::menu::Item;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -106,6 +107,7 @@ fn own_items(page: Page) -> OwnItems {
     let can_restart = page.part(|model| puzzle_step::spec(model).is_none());
     let is_opening =
         page.part(move |model| page.screen().is_session() && lightcone_app::lab::opening::is_shown(model));
+    let is_locked = page.part(lightcone_app::open_question::is_locked);
     Box::new(move || {
         if is_opening.get() {
             let lecture = || address::go(&lab::opening::fragment(true));
@@ -115,12 +117,12 @@ fn own_items(page: Page) -> OwnItems {
             return Vec::new();
         }
         let anew = move || Item::new(say!("lesson.anew"), move || guided::start_again(page));
-        can_restart.get().then(anew).into_iter().chain(of_lesson(page)).collect()
+        can_restart.get().then(anew).into_iter().chain(of_lesson(page, is_locked)).collect()
     })
 }
 
-fn of_lesson(page: Page) -> Vec<Item> {
-    let is_free = move || !page.read(lightcone_app::open_question::is_locked);
+fn of_lesson(page: Page, is_locked: Memo<bool>) -> Vec<Item> {
+    let is_free = move || !is_locked.get();
     vec![
         Item::while_true(is_free, say!("assume.title"), move || {
             page.arrange(PageMsg::Open(Panel::Assumptions));
