@@ -55,9 +55,9 @@ fn setting_first_differs_where_a_step_tests_it() {
         9.01 s: File receives “write, epoch 1” from Server A, but the test “fencing” passes only below.
         360 ms: Bob receives “has 0” from Replica 3, but the test “replies < R” passes only above.
         110 ms: Alice receives “ack” from Replica 1, but the test “replies < W” passes only above.
-        110 ms: Alice receives “ack” from Replica 1, but tests 1 < 2 above and 1 < 3 below.
+        110 ms: Alice receives “ack” from Replica 1, but the test “replies < W” finds 1 < 2 above and 1 < 3 below.
         860 ms: Vega is woken by its timer “timeout”, but the test “policy = wait” passes only above.
-        1.5 s: Svalbard receives “30 kg” from Kourou, but the runs follow different rules."#]]
+        1.5 s: Svalbard receives “30 kg” from Kourou, but it runs “on Payment(amount) from sender” above and “on a FIFO message(number) out of turn from sender” below."#]]
     .assert_eq(&sentences.join("\n"));
 }
 
@@ -127,13 +127,13 @@ fn without(id: &str, assumption: &str) -> String {
 
 #[test]
 fn nanoseconds_of_transmission_time_do_not_hide_the_first_difference() {
-    expect!["280 ms: Orion receives “prepare” from Coordinator, but the runs follow different rules."]
+    expect!["280 ms: Orion receives “prepare” from Coordinator above, but cannot decode “prepare” from Coordinator below."]
         .assert_eq(&without("two-phase-commit", "homogeneous"));
 }
 
 #[test]
 fn altered_and_intercepted_messages_are_named() {
-    expect!["440 ms: Lyra receives “commit” from Coordinator, but it is altered only below."]
+    expect!["440 ms: Lyra receives “commit” from Coordinator above, but receives “abort, altered” from Coordinator below."]
         .assert_eq(&without("two-phase-commit", "secure"));
     expect!["1 s: attacker receives “burn 1” from Kourou below, but not above."]
         .assert_eq(&without("request-retry", "secure"));
@@ -165,11 +165,11 @@ fn attacked_or_unreadable_message_is_described_as_it_arrived() {
         defended("failover", "homogeneous", 1),
     ];
     expect![[r#"
-        800 ms: Bo receives “Promise 2 (1, Rome)” from Vega above, but it is lost below.
-        440 ms: Lyra receives “commit” from Coordinator above, but it is lost below.
-        440 ms: Lyra receives “commit” from Coordinator above, but 200 ms later below.
-        1.37 s: Vega receives “burn 1” from attacker above, but it is lost below.
-        310 ms: File receives “write, epoch 1” from Server A again above, but not below."#]]
+        800 ms: Bo receives “Promise 2 (1, Oslo), altered” from Vega above, but rejects it for its bad tag below.
+        440 ms: Lyra receives “abort, altered” from Coordinator above, but rejects it for its bad tag below.
+        440 ms: Lyra receives “abort, altered” from Coordinator above, but receives “commit” from Coordinator 200 ms later below.
+        1.37 s: Vega receives “burn 1” from attacker above, but rejects it as a replay below.
+        310 ms: File cannot decode “write, epoch 1” from Server A above, but receives “write, epoch 1” from Server A 1 s later below."#]]
     .assert_eq(&sentences.join("\n"));
 }
 
@@ -179,15 +179,16 @@ fn difference_may_lie_only_in_the_state() {
     pin(&mut model);
     safeguards::flip(&mut model, "fastest");
     settle(&mut model);
-    expect!["No dot differs between the two runs."].assert_eq(&sentence(&model));
+    expect!["1.9 s: Client receives “Reply 1100 1500 1600” from Server, but afterwards “estimate” is 300 above and 200 below."].assert_eq(&sentence(&model));
 }
 
 #[test]
-fn message_is_not_called_late_in_a_run_that_has_ended() {
+fn event_after_the_end_of_the_other_run_says_so() {
     let mut model = visit("#home/ntp");
     pin(&mut model);
-    model.dispatch(Msg::Act(Act::Crash(NodeId(1))));
+    model.dispatch(Msg::Act(Act::Partition { group: vec![NodeId(1)], one_way: false }));
     settle(&mut model);
     model.dispatch(Msg::ToEnd);
-    expect!["2.7 s: Server crashes and loses its memory below, but not above."].assert_eq(&sentence(&model));
+    expect!["3.4 s: Client sends “Request 3100” to Server below, after the run above has ended."]
+        .assert_eq(&sentence(&model));
 }

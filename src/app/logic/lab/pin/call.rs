@@ -23,8 +23,9 @@ impl<'a> Call<'a> {
         Some(Self { replay, record, role: replay.rules.role_of(replay.trace.name(record.node))?, run })
     }
 
-    fn paths(&self) -> Vec<Path<'a>> {
-        Path::all(self.role, self.record, &self.replay.trace, &self.replay.run)
+    /// Returns the path through the handler that the rule panel shows, without the handlers that it calls.
+    fn path(&self) -> Option<Path<'a>> {
+        Path::all(self.role, self.record, &self.replay.trace, &self.replay.run).into_iter().next()
     }
 }
 
@@ -41,23 +42,22 @@ fn contrast_lines(calls: &[Call<'_>; 2]) -> Option<String> {
     if one.eq(other) {
         return None;
     }
-    let ([above, below], runs) = (calls.each_ref().map(Call::paths), calls.each_ref().map(|it| it.run));
-    for (pinned, current) in above.iter().zip(&below) {
-        if !std::ptr::eq(pinned.handler, current.handler) {
-            let [above, below] = [pinned, current].map(|it| it.handler.lines[0].head());
-            return Some(say!("pin.other-statement", above, below));
+    let (pinned, current) = (calls[0].path()?, calls[1].path()?);
+    if !std::ptr::eq(pinned.handler, current.handler) {
+        let [above, below] = [pinned, current].map(|it| it.handler.lines[0].head());
+        return Some(say!("pin.other-statement", above, below));
+    }
+    let runs = calls.each_ref().map(|it| it.run);
+    for (one, other) in pinned.lines().iter().zip(&current.lines()) {
+        if let Some(how) = contrast_tests([one, other], runs) {
+            return Some(how);
         }
-        for (one, other) in pinned.lines().iter().zip(&current.lines()) {
-            if let Some(how) = contrast_tests([one, other], runs) {
-                return Some(how);
-            }
-            if let Some(how) = contrast_statements([one, other], runs) {
-                // The effect of a statement is easier to read, but that of a `save` shows only after a crash.
-                return contrast_state(calls).or(Some(how));
-            }
+        if let Some(how) = contrast_statements([one, other], runs) {
+            // The effect of a statement is easier to read, but that of a `save` shows only after a crash.
+            return contrast_state(calls).or(Some(how));
         }
     }
-    (above.len() != below.len()).then(|| say!("pin.other-rule").to_owned())
+    None
 }
 
 /// Compares the outcomes of one line. A strike can change the words of its test, so each run is quoted from its own.
