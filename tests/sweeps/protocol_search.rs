@@ -122,8 +122,7 @@ fn lasting_faults_that_a_protocol_does_not_tolerate_block_nothing() {
         search::summary(&question, None, tried),
         format!(
             "Found no failure of Termination in {single} runs with at most one action and {random} random runs. This \
-             is no proof. Some runs were blocked by a crash, pause or partition that never ends. They did not count, \
-             because the protocol does not claim to survive that."
+             is no proof. Runs blocked by a lasting fault that the protocol does not claim to tolerate did not count."
         )
     );
 }
