@@ -42,7 +42,8 @@ pub fn note(line: &str) {
 }
 
 fn append(line: &str) {
-    let Some(path) = env::var_os(LOG) else { return };
+    // The parts in unit tests are made up.
+    let Some(path) = env::var_os(LOG).filter(|_| !cfg!(test)) else { return };
     let file = fs::File::options().create(true).append(true).open(path);
     if let Err(why) = file.and_then(|mut file| file.write_all(format!("{line}\n").as_bytes())) {
         say::warning(&format!("cannot write the file in {LOG}: {why}"));
