@@ -33,6 +33,7 @@ jobs:
         run: sudo apt-get update && sudo apt-get install --yes fonts-liberation
       - run: cargo test --locked
       - run: cargo xtask test --only slow-tests
+      - run: cargo xtask test --only units
       - name: Build the split release page, and play the lessons on it
         run: cargo xtask ci --only lessons
         env:
@@ -57,3 +58,5 @@ jobs:
       - run: cargo test --locked --no-fail-fast
       - if: ${{ !cancelled() }}
         run: cargo xtask test --only slow-tests
+      - if: ${{ !cancelled() }}
+        run: cargo xtask test --only units

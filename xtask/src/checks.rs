@@ -172,7 +172,7 @@ pub fn check(since: Option<&str>) -> TaskResult {
     }
     if has(Step::NativeClippy) || has(Step::WasmClippy) {
         report.part("clippy", "Clippy", || {
-            let native = has(Step::NativeClippy).then(lints::clippy_native).transpose()?;
+            let native = has(Step::NativeClippy).then(|| lints::clippy_native("*")).transpose()?;
             let wasm = has(Step::WasmClippy).then(|| lints::clippy_wasm(Size::All)).transpose()?;
             Ok(native.unwrap_or_default() + wasm.unwrap_or_default())
         });

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::process::{Command, Stdio};
 
-use super::native::cargo_test;
+use super::native::{SWEEPS, cargo_test};
 use super::parts::Size;
 use super::report::succeeds;
 use crate::counts::Counts;
@@ -74,15 +74,16 @@ pub fn peers() -> TaskResult<Counts> {
 
 /// Runs Clippy for the native and WebAssembly targets.
 pub fn clippy(size: Size) -> TaskResult<Counts> {
-    Ok(clippy_native()? + clippy_wasm(size)?)
+    // The `units` part lints the other targets, so that CI need not compile them.
+    Ok(clippy_native(SWEEPS)? + clippy_wasm(size)?)
 }
 
-/// Runs Clippy on all native targets. The tests' build goes through Clippy already, so only the build tools
-/// need a pass of their own.
-pub fn clippy_native() -> TaskResult<Counts> {
+/// Runs Clippy on the native targets of `cargo test`, and on the test targets that match `others`. The tests'
+/// build goes through Clippy already, so only the build tools need a pass of their own.
+pub fn clippy_native(others: &str) -> TaskResult<Counts> {
     // Naming the test targets adds those that `cargo test` omits, but drops the examples and the libraries.
     let usual = has_no_warning(cargo_test()?.args(["--no-run", "--quiet"]))?;
-    let named = has_no_warning(cargo_test()?.args(["--no-run", "--quiet", "--test", "*"]))?;
+    let named = clippy_tests(&[others])?;
     let mut tools = shell::cargo();
     tools.args([
         "clippy",
@@ -95,6 +96,12 @@ pub fn clippy_native() -> TaskResult<Counts> {
         "--quiet",
     ]);
     Ok(usual + named + succeeds(tools.args(["--", "-D", "warnings"])) + native_without_wasm_bindgen()?)
+}
+
+/// Runs Clippy on the native test targets that match `patterns`.
+pub fn clippy_tests(patterns: &[&str]) -> TaskResult<Counts> {
+    let targets = patterns.iter().flat_map(|pattern| ["--test", pattern]);
+    has_no_warning(cargo_test()?.args(["--no-run", "--quiet"]).args(targets))
 }
 
 /// Runs Clippy on the WebAssembly binaries and tests and their workspace dependencies. With `Size::Small`, it

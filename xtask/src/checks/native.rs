@@ -49,18 +49,21 @@ pub fn tests(size: Size) -> TaskResult<Counts> {
     run_allowing_ignored(cargo_test()?.arg("--no-fail-fast").envs(size.variables()))
 }
 
-/// Runs the tests that a plain `cargo test` ignores, and those of [`SLOW_UNITS`].
+/// Runs the tests that a plain `cargo test` ignores.
 pub fn slow_tests(scope: TestScope) -> TaskResult<Counts> {
     let steps = Tally::start("slow-tests", Unit::Steps)?;
     let mut ignored = cargo_test()?;
     ignored.args(["--no-fail-fast", "--tests", "--", "--ignored"]);
     ignored.envs(scope.size().variables()).envs([steps.variable()]);
+    Ok(run_and_count(&mut ignored, Counts::read_filtered_cargo)? + steps.check(scope)?)
+}
+
+/// Runs the tests of [`SLOW_UNITS`].
+pub fn large_units(size: Size) -> TaskResult<Counts> {
     let mut units = cargo_test()?;
     units.args(SLOW_UNITS.iter().flat_map(|name| ["--test", name]));
-    units.args(["--no-fail-fast", "--", "--include-ignored"]).envs(scope.size().variables());
-    Ok(run_and_count(&mut ignored, Counts::read_filtered_cargo)?
-        + run_and_count(&mut units, Counts::read_cargo)?
-        + steps.check(scope)?)
+    units.args(["--no-fail-fast", "--", "--include-ignored"]).envs(size.variables());
+    run_and_count(&mut units, Counts::read_cargo)
 }
 
 /// Runs the doc tests that a plain `cargo test` omits. Also selects the root package, so that Cargo resolves

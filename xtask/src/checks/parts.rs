@@ -111,6 +111,7 @@ const PARTS: &[Part] = {
         part("docs", All, Nothing, "Documentation", |_| lints::docs()),
         part("cargo-test", Test, Nothing, "Quick native tests", |it| native::tests(it.size())),
         part("slow-tests", Both, Nothing, "Slow native tests", native::slow_tests),
+        part("units", Test, Nothing, "Unit tests of the large packages", |it| large_units(it.size())),
         part("doc-tests", Ci, Nothing, "The remaining doc tests", |_| native::doc_tests()),
         part("sweeps", Ci, Nothing, "Sweeps", |it| sweeps::common(it.size())),
         part("challenges", All, Nothing, "Sweeps of the challenges", |it| sweeps::challenges(it.size())),
@@ -146,8 +147,8 @@ const EXTENDED: &str = "extended";
 const GROUPS: [(&str, &[&str]); 6] = [
     (QUICK, &["format", "javascript", "xtask"]),
     (LONG, &["clippy", "slow-tests", "doc-tests", "sweeps", "wasm", "hook", "screens", "lessons"]),
-    (EXTENDED, &["peers", "slow-tests", "sweeps", "trunk", "downloads", "screens", "lessons"]),
-    ("native", &["xtask", "cargo-test", "slow-tests", "doc-tests", "sweeps", "challenges"]),
+    (EXTENDED, &["peers", "slow-tests", "units", "sweeps", "trunk", "downloads", "screens", "lessons"]),
+    ("native", &["xtask", "cargo-test", "slow-tests", "units", "doc-tests", "sweeps", "challenges"]),
     ("browser", &["screens", "lessons"]),
     ("install", &["program", "npm", "cargo-install", "cargo-package"]),
 ];
@@ -155,6 +156,11 @@ const GROUPS: [(&str, &[&str]); 6] = [
 /// Builds and tests the binary's archive, embedding the already built release page.
 pub fn archive() -> TaskResult<Counts> {
     install::archive(&site(), Build::Checks)
+}
+
+/// Lints and runs the unit tests that CI does not compile.
+fn large_units(size: Size) -> TaskResult<Counts> {
+    Ok(lints::clippy_tests(&native::SLOW_UNITS)? + native::large_units(size)?)
 }
 
 fn site() -> PathBuf {
@@ -254,8 +260,8 @@ impl<'a> Selection<'a> {
                 of(Tier::Ci)
             )),
             Chosen::Ci => Some(format!(
-                "Not run: the quick native tests (`cargo test`); {}, and more seeds, window sizes and lessons \
-                 (`cargo xtask ci --only {EXTENDED}`); {} (`cargo xtask test --all`).",
+                "Not run: the quick native tests (`cargo test`); units, {}, and more seeds, window sizes and \
+                 lessons (`cargo xtask ci --only {EXTENDED}`); {} (`cargo xtask test --all`).",
                 of(Tier::Extended),
                 of(Tier::All)
             )),
@@ -285,7 +291,7 @@ mod tests {
     fn test_and_ci_commands_select_different_sets_of_checks() {
         assert_eq!(
             chosen(&[]),
-            Ok((TestScope::Quick, "xtask, cargo-test, slow-tests, wasm, screens, lessons".to_owned()))
+            Ok((TestScope::Quick, "xtask, cargo-test, slow-tests, units, wasm, screens, lessons".to_owned()))
         );
         assert_eq!(
             names(Selection::CI.parts()),
