@@ -122,8 +122,9 @@ then("marks that were switched are in the link, and are taken back", WIDE, async
   await page.keyboard.press("Escape");
 });
 
-then("two events are held together, by keys and by hand, with the chain that proves it", WIDE, async ({ page, expectAccessible }) => {
-  await replay(page, 8);
+pageTest("two events are held together, by keys and by hand, with the chain that proves it", async ({ page, expectAccessible }) => {
+  await scene(page, "crossed-letters");
+  await step(page, 8);
   await picture(page).focus();
   await page.keyboard.press("ArrowLeft");
   await page.keyboard.press("Enter");

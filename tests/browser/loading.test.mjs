@@ -5,7 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { ALL, DIST, firstUnlessAll, pageTest } from "./harness.mjs";
+import { ALL, DIST, IS_RELEASE, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
 import { button, eventually, started, status, until } from "./words.mjs";
 
@@ -170,6 +170,8 @@ test("what is shipped asks for nothing in a way that blocks, and carries nothing
   for (const name of files.filter((name) => name.endsWith(".js"))) {
     assert.doesNotMatch(readFileSync(join(DIST, name), "utf8"), /XMLHttpRequest/, name);
   }
+  // CI's page is not shipped. It skips wasm-opt, which removes these sections.
+  if (!IS_RELEASE) return;
   for (const name of files.filter((name) => name.endsWith(".wasm"))) {
     const module = new WebAssembly.Module(readFileSync(join(DIST, name)));
     const sections = ["name", "linking", "producers", "reloc.CODE", "reloc.DATA", ".debug_info", ".debug_line", ".debug_str"];
