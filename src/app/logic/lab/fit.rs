@@ -17,7 +17,7 @@ use crate::logic::address::link::former_defaults::{LATE_YES, STALE_EXPIRY};
 use crate::logic::queries::subject::Subject;
 use crate::state::page::Dials;
 use crate::state::session::Change;
-use crate::state::session::schedule::{has_same_settings, origin_of};
+use crate::state::session::schedule::{Carrier, has_same_settings, origin_of};
 use crate::{Model, Msg};
 
 /// The scenes whose authors have tuned every fault.
@@ -74,8 +74,8 @@ pub(super) fn with_bench<T>(model: &Model, fault: &str, using: impl FnOnce(&Benc
     let id = lightcone_faults::find(fault).map(|entry| entry.id);
     let protocol = protocol::current(model).map(|it| &**it);
     let change = Change { says: String::new(), fault: id, dial: None };
-    let tape_for: &dyn Fn(&RunSpec) -> (Tape, bool) = if let Some(carrier) = protocol::carrier(model) {
-        let carrier = carrier.without(|act| change.supersedes(act));
+    let tape_for: &dyn Fn(&RunSpec) -> (Tape, bool) = if let Some(protocol) = protocol {
+        let carrier = Carrier::of(protocol, &model.spec(), None).without(|act| change.supersedes(act));
         &move |run: &RunSpec| {
             let carried = carrier.carry(run.clone());
             (carried.run.tape, carried.has_same_faults)
