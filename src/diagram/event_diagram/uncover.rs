@@ -1,5 +1,5 @@
 //! Moves the timestamps of an editable diagram off its arrows. A timestamp stays closer to its own event than
-//! to any other, and on screen shrinks if necessary.
+//! to any other, and shrinks if necessary.
 
 use super::Layout;
 use crate::kit::obstacles::{Obstacles, crosses, padded, ring};
@@ -27,12 +27,13 @@ impl Layout {
             }
             let (old, at) = (std::mem::take(&mut obstacles.boxes[first + nth]), dots[nth]);
             let small = (self.figure.events[event].stamp.len() as f64 * small, SMALL_CELL.1);
-            let small = if self.is_export { (old.width, old.height) } else { small };
             let is_own = |rect: Rect| {
                 let distance = |dot: Point| dot.distance(rect.nearest(dot));
                 dots.iter().all(|dot| distance(*dot) >= distance(at))
             };
-            let whole = DISTANCES[..2].iter().map(|away| ((old.width, old.height), away));
+            // A file is read on paper, where a shrunken timestamp is harder to read than a distant one.
+            let near = if self.is_export { &DISTANCES[..] } else { &DISTANCES[..2] };
+            let whole = near.iter().map(|away| ((old.width, old.height), away));
             let found = whole
                 .chain(DISTANCES.iter().map(|away| (small, away)))
                 .flat_map(|(size, away)| ring(at, size, self.radius + away))
