@@ -84,14 +84,16 @@ fn assert_locked(student: &mut Model, own: &Safeguard) {
 /// Sets the reviewed run of `safeguard` as a task, and solves and grades it. Returns the refusal if there is no task.
 fn set_and_solve(protocol: &str, safeguard: &Safeguard) -> Result<&'static str, String> {
     let teacher = reviewed(protocol, safeguard.id);
-    let (run, task) = (teacher.spec(), draft::of_run(&teacher)?.remove(0).task);
+    let draft::Draft { task, solution, .. } = draft::of_run(&teacher)?.remove(0);
+    // A task allows no fault if the teacher's were superfluous.
+    let run = if task.target == 0 { solution } else { teacher.spec() };
     let lesson = || match task.id() {
         Some(id) => lesson_of(&id),
         None => lesson_file::read(&task.file_name(), &task.lesson_text("")).unwrap(),
     };
     let (graded, mut student) = (lesson(), opened(lesson()));
     let (id, start) = (graded.id, student.spec());
-    assert_eq!(start.struck(), run.struck(), "{id}");
+    assert_eq!(start.struck(), teacher.spec().struck(), "{id}");
     let brief = protocol_task::brief(&student).unwrap();
     assert_eq!((&brief.goal, brief.heading), (&task.goal(), None));
     if safeguard.setting().is_none() {

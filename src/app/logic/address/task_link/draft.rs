@@ -26,7 +26,8 @@ pub const MAX_TARGET: u8 = 99;
 pub struct Draft {
     /// The task. At first, it allows exactly the teacher's own faults.
     pub task: TaskSpec,
-    solution: RunSpec,
+    /// The teacher's run, without its faults if its commands and timeouts suffice.
+    pub solution: RunSpec,
     /// The kind of each of the solution's faults.
     faults: Vec<FaultKind>,
 }
