@@ -145,7 +145,7 @@ impl Change {
 /// Edits a run at random, and checks after each round that a change loses no action and that its reverse undoes it.
 fn check_reversal(id: &str, seed: u64) {
     let (mut model, mut dice) = (opened(id), Dice(seed));
-    if seed % 3 == 0 && empty::is_offered(&model) {
+    if seed.is_multiple_of(3) && empty::is_offered(&model) {
         empty::set(&mut model, true);
         (0..10).for_each(|_| act_by_hand(&mut model, &mut dice));
     } else if seed % 3 == 1 {

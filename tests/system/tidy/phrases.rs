@@ -111,6 +111,7 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/web/shell/host_page/height.rs", ".say, .program"),
     // Read only by tests.
     ("src/diagram/parts.rs", "; COVERED by"),
+    ("src/engine/sim/step_count.rs", "threads of a search"),
     // Names of fault effects.
     ("src/faults/fates.rs", ""),
     ("src/engine/sim/defences.rs", ""),
