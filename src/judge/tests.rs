@@ -42,6 +42,15 @@ fn load_solutions(exercise: &Exercise, file: &str) -> Vec<SampleSolution> {
     parts.collect()
 }
 
+fn is_extended() -> bool {
+    std::env::var("LIGHTCONE_EXTENDED").is_ok_and(|value| value == "1")
+}
+
+/// Returns all `cases` in an extended test run, and otherwise every fourth.
+fn sample<I: IntoIterator>(cases: I) -> impl Iterator<Item = I::Item> {
+    cases.into_iter().step_by(if is_extended() { 1 } else { 4 })
+}
+
 #[test]
 fn title_list_matches_the_exercises() {
     assert_eq!(ALL.map(|exercise| (exercise.id, exercise.title)), crate::TITLES);
@@ -80,14 +89,14 @@ fn reference_solution_rejects_only_stale_fencing_tokens() {
 #[ignore = "slow"]
 fn slow_solutions_either_pass_or_get_a_step_limit_error() {
     let long = "{ let mut sum = 0_u64; for i in 0..9_000 { sum += i; }";
-    for (id, name) in [
+    for (id, name) in sample([
         ("lamport", "tick(&mut self) -> u64"),
         ("vector", "tick(&mut self) -> Vec<u64>"),
         ("causal", "rule(&self, from: usize, seen: &[u64]) -> Rule"),
         ("lease", "accepts(&mut self, token: u64) -> bool"),
         ("elector", "wake(&mut self, net: &mut Net)"),
         ("replica", "receive(&mut self, new: Version)"),
-    ] {
+    ]) {
         let exercise = Exercise::find(id).expect("it is there");
         let text = exercise.solution.replace(&format!("{name} {{"), &format!("{name} {long}"));
         assert_ne!(text, exercise.solution, "{id} has no {name}");
@@ -158,14 +167,13 @@ fn solution_with_overflowing_16_bit_counters_is_rejected_quickly() {
 #[test]
 #[ignore = "slow"]
 fn judge_accepts_every_correct_sample_solution() {
-    let is_extended = std::env::var("LIGHTCONE_EXTENDED").is_ok_and(|value| value == "1");
-    let seeds = if is_extended { SEEDS } else { 0..SEEDS.end / 5 };
+    let seeds = if is_extended() { SEEDS } else { 0..SEEDS.end / 5 };
     let mut failed = Vec::new();
     for exercise in ALL {
         let reference = SampleSolution { title: "solution".to_owned(), text: exercise.solution.to_owned() };
         let all = load_solutions(exercise, "right");
         assert!(all.len() >= 10, "{}: only {} right solutions", exercise.id, all.len());
-        for SampleSolution { title, text } in [reference].into_iter().chain(all) {
+        for SampleSolution { title, text } in sample([reference].into_iter().chain(all)) {
             let crate::Report { verdict, example, .. } = exercise.report(&text, seeds.clone());
             if !matches!(verdict, Verdict::Kept { .. }) || example.is_none() {
                 failed.push(format!("{}, {title}: {verdict:#?}", exercise.id));
@@ -182,7 +190,7 @@ fn wrong_solutions_get_minimal_counterexamples() {
     for exercise in ALL {
         let all = load_solutions(exercise, "wrong");
         assert!(all.len() >= 20, "{}: only {} mistakes", exercise.id, all.len());
-        for SampleSolution { title, text } in all {
+        for SampleSolution { title, text } in sample(all) {
             let (events, _) = title.split_once(' ').expect("a mistake begins with the length of its run");
             match exercise.judge(&text, SEEDS) {
                 Verdict::Broken(broken) => {

@@ -1,4 +1,4 @@
-//! Tests that every sample solution behaves the same when interpreted as when compiled by `rustc`, including
+//! Tests that the sample solutions behave the same when interpreted as when compiled by `rustc`, including
 //! panics and their messages.
 
 use std::fmt::Write as _;
@@ -6,7 +6,7 @@ use std::process::Command;
 
 use lightcone_interpreter::{Diagnostic, Program, Value};
 
-use super::load_solutions;
+use super::{load_solutions, sample};
 use crate::ALL;
 use crate::chance::Chance;
 
@@ -259,7 +259,7 @@ fn interpreter_agrees_with_rustc_on_all_sample_solutions() {
         for file in ["right", "wrong"] {
             texts.extend(load_solutions(exercise, file).into_iter().map(|it| (it.title, it.text)));
         }
-        for (title, text) in texts {
+        for (title, text) in sample(texts) {
             let program = Program::read(&text)
                 .unwrap_or_else(|fault| panic!("{}, {title}: {}", exercise.id, fault.show(&text)));
             let told: Vec<String> = rounds.iter().map(|calls| (driver.run)(&program, calls)).collect();

@@ -4,7 +4,7 @@
 use lightcone_engine::base::Draw;
 
 use super::isolation::expected;
-use super::random::{apply_action, below, case_count, draws};
+use super::random::{apply_action, below, case_count, draws, is_extended, min_count};
 use super::*;
 use crate::history::solver::SolverVerdict;
 
@@ -102,8 +102,7 @@ fn isolation_verdicts_match_brute_force_when_written_values_are_unique() {
     // For each level, the numbers of histories that satisfy it, violate it, and are refuted without any
     // search step.
     let mut counts = [[0; 3]; 4];
-    let cases = case_count(6_000);
-    for mut draw in draws("parts", cases) {
+    for mut draw in draws("parts", case_count(6_000)) {
         let history = random(&mut draw);
         let (mut checker, all) = (Checker::new(&history), vec![true; history.operations.len()]);
         for (level, counts) in Level::ISOLATION.into_iter().zip(&mut counts) {
@@ -131,15 +130,23 @@ fn isolation_verdicts_match_brute_force_when_written_values_are_unique() {
         }
     }
     for [kept, broken, without_search] in counts {
-        assert!(kept > cases / 12 && broken > cases / 20 && without_search * 100 > broken * 99, "{counts:?}");
+        assert!(kept > min_count(500) && broken > min_count(300), "{counts:?}");
+        // In the small sample, a single search can be several per cent of a level's violations.
+        let required_percent = if is_extended() { 99 } else { 90 };
+        assert!(without_search * 100 > broken * required_percent, "{counts:?}");
     }
 }
 
 #[test]
 #[ignore = "slow"]
 fn anomaly_name_matches_the_weakest_violated_level() {
+    const NAMES: [&str; 4] = ["write-skew", "read-skew", "lost-update", "non-repeatable-read"];
     let mut counts = BTreeMap::new();
-    for mut draw in draws("names", 3_000) {
+    for (nth, mut draw) in (0..).zip(draws("names", 3_000)) {
+        // Some anomalies are rare, so the small size continues until each has been named.
+        if nth >= case_count(3_000) && NAMES.iter().all(|name| counts.contains_key(&Some(*name))) {
+            break;
+        }
         let history = random(&mut draw);
         let (mut checker, budget) = (Checker::new(&history), &mut Budget::new(Budget::MAX_VERDICT));
         let weakest = Level::ISOLATION.into_iter().rfind(|&it| checker.verdict(it, budget).is_broken());
@@ -156,8 +163,8 @@ fn anomaly_name_matches_the_weakest_violated_level() {
         assert!(fits, "{level:?} {anomaly:?} {witness:?} {history:?}");
         *counts.entry(anomaly.map(Anomaly::id)).or_insert(0) += 1;
     }
-    for name in ["write-skew", "read-skew", "lost-update", "non-repeatable-read"] {
-        assert!(counts.get(&Some(name)) > Some(&10), "{counts:?}");
+    for name in NAMES {
+        assert!(counts.get(&Some(name)) > Some(&min_count(10)), "{counts:?}");
     }
 }
 

@@ -3,7 +3,7 @@
 
 use lightcone_engine::base::Draw;
 
-use super::random::{apply_action, below, case_count, draws};
+use super::random::{apply_action, below, case_count, draws, min_count};
 use super::*;
 
 /// The value of each key.
@@ -118,8 +118,11 @@ pub(super) fn expected(history: &History, level: Level) -> bool {
 fn isolation_verdicts_match_the_brute_force_oracle() {
     // The numbers of histories that satisfy exactly zero, one, two, three and four levels.
     let mut counts = [0; 5];
-    let cases = case_count(12_000);
-    for (nth, mut draw) in draws("isolation", cases).enumerate() {
+    for (nth, mut draw) in draws("isolation", 12_000).enumerate() {
+        // The small size continues until each class of history has occurred.
+        if nth as u64 >= case_count(12_000) && counts.iter().all(|&count| count > min_count(100)) {
+            break;
+        }
         let history = random(&mut draw, nth % 2 == 0);
         let mut checker = Checker::new(&history);
         let kept = Level::ISOLATION.map(|level| expected(&history, level));
@@ -138,13 +141,13 @@ fn isolation_verdicts_match_the_brute_force_oracle() {
             }
         }
     }
-    assert!(counts.iter().all(|&count| count > cases / 120), "the levels differ: {counts:?}");
+    assert!(counts.iter().all(|&count| count > min_count(100)), "the levels differ: {counts:?}");
 }
 
 #[test]
 #[ignore = "slow"]
 fn adding_unrelated_reads_does_not_change_the_isolation_verdict() {
-    for (nth, mut draw) in draws("padded", 200).enumerate() {
+    for (nth, mut draw) in draws("padded", case_count(200)).enumerate() {
         let core = random(&mut draw, nth % 2 == 0);
         let mut history = core.clone();
         for nth in 0..250 {

@@ -3,7 +3,7 @@
 use lightcone_engine::base::Draw;
 
 use super::forced::assert_serial;
-use super::random::{below, draws};
+use super::random::{below, draws, is_extended};
 use super::*;
 
 const TRANSACTIONS: usize = 10_000;
@@ -149,6 +149,12 @@ impl Store {
 /// The test workloads, as `(uses lists, number of active keys)`.
 const WORKLOADS: [(bool, usize); 4] = [(false, 6), (false, 300), (true, 6), (true, 300)];
 
+/// Returns every workload in an extended test run, and otherwise only the one with the given index. Each test
+/// passes a different index.
+fn workloads(index: usize) -> Vec<(bool, usize)> {
+    if is_extended() { WORKLOADS.to_vec() } else { vec![WORKLOADS[index]] }
+}
+
 fn simulated(level: Level, (has_lists, keys): (bool, usize), steps: Option<&str>) -> History {
     let draw = &mut draws("store", 1).next().expect("a draw");
     let mut store = Store::new(level, has_lists, keys);
@@ -173,8 +179,8 @@ fn anomaly(history: &History, level: Level) -> Option<Anomaly> {
     checker.anomaly(level, &witness)
 }
 
-fn assert_named(steps: &str, level: Level, name: Anomaly) {
-    for workload in WORKLOADS {
+fn assert_named(steps: &str, level: Level, name: Anomaly, workload_index: usize) {
+    for workload in workloads(workload_index) {
         let history = simulated(Level::Serializable, workload, Some(steps));
         assert_eq!(anomaly(&history, level), Some(name), "{workload:?}");
     }
@@ -184,26 +190,26 @@ fn assert_named(steps: &str, level: Level, name: Anomaly) {
 #[ignore = "slow"]
 fn single_read_skew_is_identified_in_a_long_history() {
     let steps = "0( 0wx 0wy 0) 1( 1rx 2( 2wx 2wy 2) 1ry 1)";
-    assert_named(steps, Level::SnapshotIsolation, Anomaly::ReadSkew);
+    assert_named(steps, Level::SnapshotIsolation, Anomaly::ReadSkew, 3);
 }
 
 #[test]
 #[ignore = "slow"]
 fn single_write_skew_is_identified_in_a_long_history() {
     let steps = "0( 0wx 0wy 0) 1( 2( 1ry 2rx 1wx 2wy 1) 2)";
-    assert_named(steps, Level::Serializable, Anomaly::WriteSkew);
+    assert_named(steps, Level::Serializable, Anomaly::WriteSkew, 1);
 }
 
 #[test]
 #[ignore = "slow"]
 fn single_lost_update_is_identified_in_a_long_history() {
-    assert_named("1( 2( 1rx 2rx 1wx 2wx 1) 2)", Level::SnapshotIsolation, Anomaly::LostUpdate);
+    assert_named("1( 2( 1rx 2rx 1wx 2wx 1) 2)", Level::SnapshotIsolation, Anomaly::LostUpdate, 2);
 }
 
 #[test]
 #[ignore = "slow"]
 fn long_history_satisfies_the_isolation_level_that_the_store_implements() {
-    for workload in WORKLOADS {
+    for workload in workloads(0) {
         let history = simulated(Level::Serializable, workload, None);
         let Verdict::Kept(lines) = history.judge(Level::StrictlySerializable) else { panic!("{workload:?}") };
         assert_serial(&history, &lines[0].order, true);

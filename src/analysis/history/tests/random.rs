@@ -171,16 +171,27 @@ pub(super) fn draws(purpose: &str, count: u64) -> impl Iterator<Item = Draw> {
         .map(move |nth| chance.draw(purpose, Cause { from: NodeId(0), to: NodeId(0), nth, copy: 0, hop: 0 }))
 }
 
-/// Returns `full` in an extended test run, and otherwise a fifth of it.
+pub(super) fn is_extended() -> bool {
+    std::env::var("LIGHTCONE_EXTENDED").is_ok_and(|value| value == "1")
+}
+
+/// Returns `full` in an extended test run, and otherwise a twentieth of it.
 pub(super) fn case_count(full: u64) -> u64 {
-    if std::env::var("LIGHTCONE_EXTENDED").is_ok_and(|value| value == "1") { full } else { full / 5 }
+    if is_extended() { full } else { full / 20 }
+}
+
+/// Scales a minimum count over all cases to the cases of [`case_count`]. The sample need only reach half its
+/// share, because its counts vary more.
+pub(super) fn min_count(full: u32) -> u32 {
+    if is_extended() { full } else { full / 40 }
 }
 
 #[test]
 #[ignore = "slow"]
 fn pruned_search_matches_brute_force() {
     let mut kept = 0;
-    for mut draw in draws("rich", 4_000) {
+    let cases = case_count(4_000);
+    for mut draw in draws("rich", cases) {
         let history = random(&mut draw, 6, true);
         for level in [Level::Linearizable, Level::Sequential] {
             let expected = oracle(&history, level);
@@ -188,14 +199,21 @@ fn pruned_search_matches_brute_force() {
             assert_eq!(history.judge(level).is_kept(), expected, "{level:?} {:?}", history.operations);
         }
     }
-    assert!((300..7_700).contains(&kept), "both verdicts occur: {kept}");
+    assert!(
+        (min_count(300)..2 * cases as u32 - min_count(300)).contains(&kept),
+        "both verdicts occur: {kept}"
+    );
 }
 
 #[test]
 #[ignore = "slow"]
 fn verdict_for_every_consistency_level_matches_brute_force() {
     let mut broken = [0; 7];
-    for mut draw in draws("plain", 4_000) {
+    for (nth, mut draw) in (0..).zip(draws("plain", 4_000)) {
+        // Some levels are rarely broken, so the small size continues until each has been.
+        if nth >= case_count(4_000) && broken.iter().all(|&count| count > min_count(20)) {
+            break;
+        }
         let history = random(&mut draw, 7, false);
         let verdicts = Level::OPERATIONS.map(|level| {
             let expected = oracle(&history, level);
@@ -212,7 +230,7 @@ fn verdict_for_every_consistency_level_matches_brute_force() {
             }
         }
     }
-    assert!(broken.iter().all(|&count| count > 20), "each level is broken sometimes: {broken:?}");
+    assert!(broken.iter().all(|&count| count > min_count(20)), "each level is broken sometimes: {broken:?}");
 }
 
 /// Returns whether some serial order of the transactions in `left` is valid. If `is_strict`, it must also
@@ -238,7 +256,7 @@ fn has_serial_order(history: &History, left: &[Vec<usize>], held: &[String], is_
 fn serializability_matches_brute_force() {
     let mut kept = [0; 2];
     let mut judged = 0;
-    for mut draw in draws("transactions", 12_000) {
+    for mut draw in draws("transactions", case_count(12_000)) {
         let mut history = random(&mut draw, 6, false);
         if history.operations.iter().any(|operation| operation.answer.is_none()) {
             continue;
@@ -262,14 +280,17 @@ fn serializability_matches_brute_force() {
             assert_eq!(history.judge(level).is_kept(), expected, "{level:?} {:?}", history.operations);
         }
     }
-    assert!(kept[0] > 300 && kept[1] > kept[0] + 100 && kept[1] + 300 < judged, "{kept:?} of {judged}");
+    assert!(
+        kept[0] > min_count(300) && kept[1] > kept[0] + min_count(100) && kept[1] + min_count(300) < judged,
+        "{kept:?} of {judged}"
+    );
 }
 
 #[test]
 #[ignore = "slow"]
 fn interval_based_linearizability_check_agrees_with_the_search() {
     let (mut whole, mut broken) = (0, 0);
-    for mut draw in draws("bands", 30_000) {
+    for mut draw in draws("bands", case_count(30_000)) {
         let history = random(&mut draw, 7, false);
         for key in 0..history.keys.len() as u32 {
             let mut alone = history.clone();
@@ -281,7 +302,7 @@ fn interval_based_linearizability_check_agrees_with_the_search() {
             assert_eq!(verdict.is_broken(), !bands.contradictions.is_empty(), "{:?}", alone.operations);
         }
     }
-    assert!(broken > 3_000 && whole - broken > 3_000, "{broken} of {whole}");
+    assert!(broken > min_count(3_000) && whole - broken > min_count(3_000), "{broken} of {whole}");
 }
 
 #[test]
