@@ -1,8 +1,8 @@
 //! Tests the challenge judge with correct and buggy programs from `tests/challenges` and
 //! `tests/sweeps/challenges`. The bugs in the second folder only show in stress runs.
 //!
-//! The small size submits at most two correct programs per challenge. `LIGHTCONE_ALL=1` submits every
-//! correct program in full, with ten seeds.
+//! The small size tries one correct program per challenge, on a fifth of its runs except in `ids`.
+//! `LIGHTCONE_ALL=1` submits every correct program in full, with ten seeds.
 
 use lightcone_app::{Link, screen};
 use lightcone_course::challenge::{self, BreachKind, SubmissionResult, WORKLOADS, Workload, nth_run};
@@ -10,7 +10,7 @@ use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_engine::base::Seed;
 use lightcone_engine::sim::Engine;
 
-use crate::seeds::is_extended;
+use crate::seeds::{first_unless_extended, is_extended, one_in};
 use crate::size::is_all;
 
 mod raft;
@@ -63,9 +63,17 @@ fn stress_runs(base: &RunSpec) -> impl Iterator<Item = RunSpec> {
 
 fn correct_programs_pass(workload: &Workload) {
     let mut all = programs(BASIC, workload, "right");
-    if is_all() || !workload.has_history() {
-        let count = if is_extended() { usize::MAX } else { 1 };
-        all.extend(programs(FURTHER, workload, "right").into_iter().take(count));
+    if !is_extended() && workload.name != "ids" {
+        let (name, base) = &all[0];
+        let runs = one_in(5, 0, 1..=workload.runs()).map(|number| nth_run(base, number));
+        let breaches = Vec::from_iter(runs.filter_map(|run| challenge::judge(&finish(&run))));
+        // The `cas` solution hits a sandbox limit in one stress run.
+        let are_limits = breaches.iter().all(|breach| breach.kind == BreachKind::Program);
+        assert!(are_limits && breaches.len() <= usize::from(workload.name == "cas"), "{name}: {breaches:?}");
+        return;
+    }
+    if is_all() || is_extended() && !workload.has_history() {
+        all.extend(programs(FURTHER, workload, "right"));
     }
     for (name, mut base) in all {
         for seed in 1..=if is_all() { 10 } else { 1 } {
@@ -86,7 +94,7 @@ fn correct_programs_pass(workload: &Workload) {
 }
 
 fn wrong_programs_fail_a_stress_run(workload: &Workload) {
-    let mut survivors = programs(FURTHER, workload, "wrong");
+    let mut survivors = Vec::from_iter(one_in(3, 0, programs(FURTHER, workload, "wrong")));
     survivors.retain(|(_, base)| stress_runs(base).all(|run| finish(&run).halt().is_none()));
     assert_eq!(survivors.iter().map(|(name, _)| name).collect::<Vec<_>>(), [""; 0]);
 }
@@ -134,9 +142,8 @@ fn every_stress_run_is_subject_to_all_correctness_checks() {
 
 #[test]
 fn link_to_a_minimised_failure_reproduces_the_same_violation() {
-    for (workload, name) in
-        [("once", "wrong-last-16"), ("broadcast", "wrong-first-20"), ("register", "wrong-old-reply")]
-    {
+    let cases = [("once", "wrong-last-16"), ("broadcast", "wrong-first-20"), ("register", "wrong-old-reply")];
+    for (workload, name) in first_unless_extended(1, cases) {
         let workload = Workload::named(workload).expect("a workload");
         let SubmissionResult::Failed(failure) =
             challenge::submit(&programs(FURTHER, workload, name)[0].1, None)

@@ -8,7 +8,7 @@ use lightcone_engine::base::{Cause, Chance, Draw, Duration, NodeId, Seed, WallRe
 use lightcone_engine::sim::{Act, Dial, Ended, Engine, NodeStatus, Settings, Tape, Unit};
 use lightcone_faults as faults;
 
-use crate::seeds::seed_count;
+use crate::seeds::{first_unless_extended, seed_count};
 
 /// The number of seeds to try for each scene.
 const SEEDS: u64 = 50;
@@ -71,7 +71,7 @@ fn finish(spec: RunSpec) -> (RunSpec, Engine) {
 #[test]
 fn invariants_hold_across_seeds_and_fault_combinations() {
     for scene in scenes::ALL {
-        for seed in 0..SEEDS {
+        for seed in first_unless_extended(12, 0..SEEDS) {
             let assume = assumptions(seed);
             // Cycle through every option of each choice dial.
             let choice =
@@ -99,9 +99,9 @@ fn broken_claim_on_every_run(spec: &RunSpec, engine: &Engine) -> Option<&'static
 fn invariants_hold_under_random_user_actions() {
     let (mut done, mut runs) = (0, 0);
     for scene in scenes::ALL {
-        // Enough seeds to reach the exceptions that two of the claims allow; without those exceptions this
-        // test fails.
-        let seeds = if scene.id == "telemetry" { 4 } else { 6 * SEEDS };
+        // The extended size has enough seeds to reach the exceptions that two of the claims allow; without
+        // those exceptions this test fails.
+        let seeds = if scene.id == "telemetry" { 4 } else { seed_count(6 * SEEDS) };
         let mut actions = 0;
         for seed in 0..seeds {
             let (spec, engine) = run_with_random_acts(scene, seed);

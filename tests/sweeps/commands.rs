@@ -9,6 +9,8 @@ use serde_json::Value;
 
 use shell::{assert_rejected, json, lightcone, number, rows, scenes};
 
+use crate::seeds::one_in;
+
 fn file(name: &str, text: &str) -> String {
     let path = format!("{}/commands-{name}", env!("CARGO_TARGET_TMPDIR"));
     std::fs::write(&path, text).expect("it can be written");
@@ -17,7 +19,7 @@ fn file(name: &str, text: &str) -> String {
 
 #[test]
 fn every_scene_round_trips_through_shiviz_format() {
-    for scene in scenes() {
+    for scene in one_in(4, 1, scenes()) {
         let out = file(&format!("{scene}.shiviz"), "");
         let args = ["run", &scene, "--turns", "300", "--shiviz", &out];
         let answer = lightcone(&args);
@@ -46,7 +48,7 @@ fn every_scene_round_trips_through_shiviz_format() {
 fn svg_export_is_self_contained_and_reproducible() {
     let folder = std::env::temp_dir().join(format!("lightcone-figures-{}", std::process::id()));
     std::fs::create_dir_all(&folder).expect("the folder for temporary files can be written to");
-    for scene in scenes() {
+    for scene in one_in(4, 2, scenes()) {
         let file = folder.join(format!("{scene}.svg"));
         let path = file.to_str().expect("the path is text");
         let answer = lightcone(&["run", &scene, "--svg", path]);

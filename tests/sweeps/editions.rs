@@ -10,15 +10,16 @@ use lightcone_www::LESSONS;
 use crate::players::learner::{kept_lessons, lesson_path};
 use crate::seeds::is_extended;
 
-/// Lints the oldest kept copy of every lesson that has since changed, and in an extended run the later copies
-/// too. Linting also runs each lesson step and checks its assertions. Warnings are allowed.
+/// Lints the oldest kept copy of a third of the lessons that have since changed, and in an extended run every
+/// kept copy. Linting also runs each lesson step and checks its assertions. Warnings are allowed.
 #[test]
 fn lesson_files_from_past_releases_still_pass_the_linter() {
     let mut failed = String::new();
     let mut seen = BTreeSet::new();
     for name in RELEASES.into_iter().flat_map(kept_lessons) {
         let (_, id) = name.split_once('/').expect("a release and an id");
-        if !seen.insert(id.to_owned()) && !is_extended() {
+        let is_sampled = seen.insert(id.to_owned()) && seen.len().is_multiple_of(3);
+        if !is_sampled && !is_extended() {
             continue;
         }
         let path = lesson_path(&name);

@@ -9,9 +9,11 @@ use lightcone_diagram::event_diagram::{Gesture, Position, Viewport};
 
 use figures::{Dice, guide};
 
+use crate::seeds::is_extended;
+
 #[test]
 fn random_gestures_can_be_undone_and_redone() {
-    for (seed, source) in (0..).zip(guide().repeat(4)) {
+    for (seed, source) in (0..).zip(guide().repeat(if is_extended() { 4 } else { 1 })) {
         let (mut dice, mut editor) = (Dice::new(seed), Editor::new(source, Stamps::Vector));
         for _ in 0..120 {
             let diagram = editor.diagram();

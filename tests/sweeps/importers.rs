@@ -15,6 +15,8 @@ use lightcone_import::limits::*;
 use cost::{MAX_FACTOR, measured};
 use soundness::{assert_valid_import, read};
 
+use crate::seeds::one_in;
+
 /// Imports a log and asserts that the cost is proportional to its size.
 fn read_bounded(log: &str, options: &Options) -> Result<Import, String> {
     cost::bounded(log.len(), || read(log.as_bytes(), options))
@@ -45,9 +47,9 @@ fn import_cost_stays_linear_for_pathological_regexes() {
 
 #[test]
 fn import_cost_stays_linear_for_very_long_lines() {
-    for part in
-        ["a", " {", "{\"a\":1,", "\"", "\\", "[", "{\"a\":", "a {\"a\":1} ", "State 1: <", "/\\ x = (", "1 "]
-    {
+    let parts =
+        ["a", " {", "{\"a\":1,", "\"", "\\", "[", "{\"a\":", "a {\"a\":1} ", "State 1: <", "/\\ x = (", "1 "];
+    for part in one_in(3, 1, parts) {
         let line = part.repeat(LARGE / part.len());
         assert_valid_import(&read_bounded(&line, &Options::default()));
         let header = format!("(?<host>\\S*) (?<clock>{{.*}})x(?<event>.*)\n\n{line}");

@@ -7,6 +7,7 @@ use lightcone_engine::base::{Duration, MessageId};
 
 use crate::players::learner::{answered, learner, lesson, wait};
 use crate::players::pictures::{DESKTOP, Layout, SIZES, faults, shown, spotlight_faults};
+use crate::seeds::one_in;
 
 /// The number of successive random changes applied to each lesson step's run.
 const CHANGES: usize = 2;
@@ -65,7 +66,7 @@ fn layout_violations(model: &mut Model, dice: &mut Dice) -> Vec<String> {
 #[test]
 fn layout_invariants_hold_after_random_changes_to_lesson_runs() {
     let (mut failed, mut runs) = (Vec::new(), 0);
-    for topic in syllabus::topics() {
+    for topic in one_in(5, 0, syllabus::topics()) {
         let (parsed, mut model) = (lesson(topic.id), learner(topic.id));
         for (index, step) in parsed.steps.iter().enumerate().filter(|(_, step)| step.run.is_some()) {
             let address = format!("{}/{}", topic.id, parsed.ids.all()[index]);

@@ -19,6 +19,7 @@ use sha2::{Digest, Sha256};
 
 use crate::memo::Memo;
 use crate::players::learner::lesson;
+use crate::seeds::first_unless_extended;
 use answers::Answers;
 use hand_ins::{book, edited, evidence, goal, reference_fix};
 
@@ -50,7 +51,9 @@ fn assert_graded(name: &str, answers: &Answers, right: &[&str], wrong: &[&str]) 
 #[test]
 fn grader_accepts_only_the_correct_program_fixes() {
     for answers in &answers::ALL {
-        assert_graded(answers.lesson, answers, answers.right, answers.wrong);
+        // Accepting a fix takes a whole search, whereas rejecting one stops at the first counterexample.
+        let right = Vec::from_iter(first_unless_extended(1, answers.right.iter().copied()));
+        assert_graded(answers.lesson, answers, &right, answers.wrong);
     }
 }
 

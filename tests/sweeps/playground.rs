@@ -14,7 +14,7 @@ use lightcone_engine::base::{Cause, Chance, Draw, Duration, NodeId, Seed};
 use lightcone_engine::sim::{Act, Settings, Tape};
 use lightcone_faults as faults;
 
-use crate::seeds::seed_count;
+use crate::seeds::{one_in, seed_count};
 
 /// The size of the pictures, in pixels.
 const SIZE: (f64, f64) = (1_096.0, 420.0);
@@ -25,7 +25,7 @@ const UNDO: u64 = 10;
 #[test]
 fn random_use_of_a_protocol_can_be_shown_undone_shared_saved_and_reset() {
     let mut failed = Vec::new();
-    for heading in protocols::headings() {
+    for heading in one_in(2, 0, protocols::headings()) {
         for seed in 0..seed_count(5) {
             let mut moves = Vec::new();
             if catch_unwind(AssertUnwindSafe(|| play(heading.id, seed, &mut moves))).is_err() {

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lightcone_analysis::practice::{Answer, Kind, MistakeKind, Problem, Side, Size, Task, log_part};
 use oracle::Oracle;
 
-use crate::seeds::seed_count;
+use crate::seeds::{is_extended, seed_count};
 
 const SEEDS: u64 = 1_000;
 
@@ -384,9 +384,11 @@ fn answers_about_raft_logs_are_graded_the_same_as_by_the_oracle() {
         let Task::RaftLogs(terms) = &problem.task else { panic!("{name}") };
         let logs = [0, 1, 2, 3, 4].map(|server| raft::log(&terms[server]));
         assert!(raft::is_reachable(&logs), "{name}: {logs:x?}");
-        // Allowing a new entry greatly enlarges the search, so do it for only one seed in 50.
+        // Allowing a new entry greatly enlarges the search, so do it for only one seed in 50, or just the
+        // first.
+        let may_append = if is_extended() { case.seed.is_multiple_of(50) } else { case.seed == 0 };
         let (can_win, kept) =
-            (logs.map(|log| raft::wins(&logs, log)), raft::never_lost(&logs, u64::from(case.seed % 50 == 0)));
+            (logs.map(|log| raft::wins(&logs, log)), raft::never_lost(&logs, u64::from(may_append)));
         let answer = |can_win: [bool; 5], safe: &BTreeSet<raft::Log>| Answer::Logs {
             can_win: can_win.to_vec(),
             safe: safe.iter().copied().map(raft::index_and_term).collect(),

@@ -12,6 +12,8 @@ use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_engine::base::{Cause, Chance, Draw, NodeId, Seed};
 use lightcone_engine::sim::Engine;
 
+use crate::seeds::is_extended;
+
 /// The number of states beyond which the enumeration gives up.
 const MAX_STATES: usize = 300;
 /// The maximum number of turns to simulate after a game's last move.
@@ -192,7 +194,15 @@ fn random_game(start: &Board, solver: Option<&Solver>, draw: &mut Draw) -> Board
 #[test]
 fn exhaustive_solver_agrees_with_naive_enumeration_on_random_programs() {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    let has_every_kind = |counts: &BTreeMap<&str, usize>| {
+        let kinds = ["broken", "endless", "broken later", "proved", "proved endless"];
+        kinds.into_iter().all(|kind| counts.get(kind).is_some_and(|count| *count >= 2))
+            && counts.get("too large").is_none_or(|count| 4 * count < counts.values().sum())
+    };
     for seed in 0..if crate::size::is_all() { 3_000 } else { 250 } {
+        if seed >= 50 && !is_extended() && has_every_kind(&counts) {
+            break;
+        }
         let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };
         let draw = &mut Chance::new(Seed(seed), "proofs").draw("program", cause);
         let program = program(draw);
@@ -242,8 +252,5 @@ fn exhaustive_solver_agrees_with_naive_enumeration_on_random_programs() {
             }
         }
     }
-    for kind in ["broken", "endless", "broken later", "proved", "proved endless"] {
-        assert!(counts.get(kind).is_some_and(|count| *count >= 2), "{counts:?}");
-    }
-    assert!(counts.get("too large").is_none_or(|count| 4 * count < counts.values().sum()), "{counts:?}");
+    assert!(has_every_kind(&counts), "{counts:?}");
 }

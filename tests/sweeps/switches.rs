@@ -14,7 +14,7 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Act, Settings};
 use lightcone_faults as faults;
 
-use crate::seeds::is_extended;
+use crate::seeds::{is_extended, one_in};
 
 /// The size of the pictures, in pixels.
 const SIZE: (f64, f64) = (1_036.0, 720.0);
@@ -24,8 +24,8 @@ fn every_scene_can_be_shown_with_each_fault_and_with_all() {
     let all = Vec::from_iter(faults::ALL.iter().map(|fault| fault.id));
     let mut failed = Vec::new();
     for round in 0..if is_extended() { 8 } else { 1 } {
-        for scene in scenes::ALL {
-            for broken in all.chunks(1).chain([&all[..]]) {
+        for (place, scene) in scenes::ALL.iter().enumerate() {
+            for broken in one_in(4, place, all.chunks(1)).chain([&all[..]]) {
                 if catch_unwind(|| run_and_show(scene, broken, round)).is_err() {
                     failed.push(format!("{} with {broken:?} in round {round}", scene.id));
                 }

@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use super::shell::{assert_has_fields, json, lightcone, number, rows, scenes, word};
+use crate::seeds::one_in;
 
 /// Runs a `claims` command, checks that its counts, verdicts and exit status are consistent, and returns its
 /// JSON report.
@@ -37,7 +38,7 @@ fn counted(args: &[&str], runs: i64) -> Value {
 
 #[test]
 fn claims_command_reports_the_same_verdicts_as_the_run_command() {
-    for scene in scenes() {
+    for scene in one_in(4, 0, scenes()) {
         let report = counted(&["claims", &scene], 1);
         let run = json(&["run", &scene, "--json"]);
         for (claim, in_run) in rows(&report, "claims").iter().zip(rows(&run, "claims")) {

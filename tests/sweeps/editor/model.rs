@@ -6,6 +6,7 @@ use lightcone_analysis::lettered;
 use lightcone_formats::notation::source::{Arm, Document, Edit, End, Slot};
 
 use super::figures::{Dice, document};
+use crate::seeds::is_extended;
 
 /// Names and labels that need quoting in some positions, or that look like keywords of the figure notation.
 const TEXTS: [&str; 14] =
@@ -162,7 +163,15 @@ fn randomly_edited_diagram_matches_the_reference_model() {
     let start = "# note1\nlanes P, Q, R # note2\npinned\nP [a] -> Q as m1: hi & R [b] #note3\nwait 3 # note4\n\
                  // note5\nQ [c] receives m1   # note6\ncut C: P 1, R 1 # note7\n";
     let mut made = BTreeMap::<String, [usize; 2]>::new();
+    let has_every_edit = |made: &BTreeMap<String, [usize; 2]>| {
+        made.len() == 14
+            && made.values().all(|[done, _]| *done >= 10)
+            && ["Add", "Move", "Send", "Head", "Tail"].iter().all(|kind| made[*kind][1] >= 10)
+    };
     for seed in 0..100 {
+        if seed >= 20 && !is_extended() && has_every_edit(&made) {
+            break;
+        }
         let (mut dice, mut document) = (Dice::new(seed), document(start));
         let mut model = Model::of(&document);
         for _ in 0..120 {
@@ -193,6 +202,5 @@ fn randomly_edited_diagram_matches_the_reference_model() {
             (document, model) = (edited, next);
         }
     }
-    assert!(made.len() == 14 && made.values().all(|[done, _]| *done >= 10), "{made:?}");
-    assert!(["Add", "Move", "Send", "Head", "Tail"].iter().all(|kind| made[*kind][1] >= 10), "{made:?}");
+    assert!(has_every_edit(&made), "{made:?}");
 }

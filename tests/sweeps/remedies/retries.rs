@@ -12,6 +12,7 @@ use lightcone_programs::commander::{BURN, Commander, DONE, GAVE_UP, Retry};
 use lightcone_programs::thruster::{BURNED, Form, Remedy, SET, Thruster};
 
 use crate::players::{A, B, NO_PACKET_FAULTS, assert_proportion, faults_with, run};
+use crate::seeds::{min_count, seed_count};
 
 const SEEDS: u64 = 1_000;
 const SECOND: i64 = 1_000_000_000;
@@ -174,7 +175,7 @@ const WILD_DIALS: [(&str, i64); 9] = [
 fn count_unsafe_runs(remedy: Remedy) -> (usize, usize) {
     let retry = Retry { attempts: 8, ..RETRY };
     let (mut twice, mut never) = (0, 0);
-    for seed in 0..SEEDS {
+    for seed in 0..seed_count(SEEDS) {
         let engine = commands(remedy, Duration::millis(700), retry, &WILD, &WILD_DIALS, seed);
         let trace = engine.trace();
         let burns = burns(trace);
@@ -191,11 +192,20 @@ fn count_unsafe_runs(remedy: Remedy) -> (usize, usize) {
 #[test]
 fn retries_are_safe_only_with_atomic_deduplication_or_conditional_writes() {
     let (twice, never) = count_unsafe_runs(Remedy::None);
-    assert!(twice > 500 && never == 0, "without a remedy: {twice} runs with two burns, {never} with none");
+    assert!(
+        twice > min_count(500, 5) && never == 0,
+        "without a remedy: {twice} runs with two burns, {never} with none"
+    );
     assert_eq!(count_unsafe_runs(Remedy::KeysInOneStep), (0, 0));
     assert_eq!(count_unsafe_runs(Remedy::Condition), (0, 0));
     let (twice, never) = count_unsafe_runs(Remedy::BurnThenRecord);
-    assert!(twice > 20 && never == 0, "burn, then record: {twice} runs with two burns, {never} with none");
+    assert!(
+        twice > min_count(20, 5) && never == 0,
+        "burn, then record: {twice} runs with two burns, {never} with none"
+    );
     let (twice, never) = count_unsafe_runs(Remedy::RecordThenBurn);
-    assert!(twice == 0 && never > 20, "record, then burn: {twice} runs with two burns, {never} with none");
+    assert!(
+        twice == 0 && never > min_count(20, 5),
+        "record, then burn: {twice} runs with two burns, {never} with none"
+    );
 }
