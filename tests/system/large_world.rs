@@ -12,6 +12,8 @@ use lightcone_diagram::{Drawing, Hit};
 use lightcone_engine::base::{Duration, MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, MessageState, SpanKind};
 
+use crate::seeds::one_in;
+
 const DEFAULT_SIZE: (f64, f64) = (880.0, 320.0);
 const FRAME: Duration = Duration::millis(50);
 
@@ -80,7 +82,8 @@ fn assert_within_frame(drawing: &Drawing, case: &str) {
 #[test]
 #[ignore = "slow"]
 fn shop_scene_is_drawn_within_the_frame_at_every_size() {
-    for size in [(374.0, 150.0), (374.0, 250.0), DEFAULT_SIZE, (1300.0, 460.0), (374.0, 420.0)] {
+    let sizes = [(374.0, 150.0), (374.0, 250.0), DEFAULT_SIZE, (1300.0, 460.0), (374.0, 420.0)];
+    for size in one_in(3, 0, sizes) {
         play(switches(&shop::FALLACIES, &Defence::ALL), size, 25, |_, world| {
             assert_within_frame(&world.drawing, "shop");
         });

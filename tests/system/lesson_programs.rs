@@ -13,6 +13,8 @@ use lightcone_app::{LessonMsg, Model, Msg, NetworkMsg, Phase, Selection, lesson_
 use lightcone_course::lesson::Outline;
 use lightcone_course::scenes::{self, sandbox};
 
+use crate::seeds::first_unless_extended;
+
 const LESSON: &str = include_str!("../../examples/counter.md");
 const WRONG: &str = "self.count += 1;";
 const RIGHT: &str = "self.count = self.count.max(number);";
@@ -142,7 +144,7 @@ fn each_wrong_fix_gets_feedback_instead_of_the_success_caption() {
         let success = screen::caption(&crate::instruments::solved(answers.lesson, answers.step)).text;
         let mut model = crate::instruments::asked(answers.lesson, answers.step);
         let given = model.text_to_mend().expect("a goal").to_owned();
-        for new in answers.wrong {
+        for new in first_unless_extended(2, answers.wrong) {
             model.run_program(&given.replace(answers.old, new), false);
             assert_eq!(model.guide().phase, Phase::Asked, "{new}");
             assert_ne!(screen::caption(&model).text, success, "{new}");

@@ -16,6 +16,7 @@ use lightcone_engine::base::Duration;
 use lightcone_formats::notation;
 
 use crate::players::learner::{lesson, lesson_path};
+use crate::seeds::is_extended;
 
 fn figures_in(text: &str) -> Vec<ChapterFigure> {
     Chapter::parse(text, "").sections.iter().flat_map(Section::figures).cloned().collect()
@@ -128,7 +129,9 @@ fn faults(declared: &ChapterFigure, name: &str) -> Vec<String> {
             let view = after(&mut figure, msg);
             save(&format!("{name}--{group}-{index}"), &view);
             pictures.push(view.picture.drawing);
-            play(&mut figure);
+            if (group, index) == (0, 0) || is_extended() {
+                play(&mut figure);
+            }
         }
         // Some choices may draw the same, to show that a remedy does not help.
         if pictures.windows(2).all(|pair| pair[0] == pair[1]) {

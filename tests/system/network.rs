@@ -16,6 +16,8 @@ use lightcone_diagram::shape::{Anchor, Point};
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Act, FateUnit};
 
+use crate::seeds::first_unless_extended;
+
 const NARROW: (f64, f64) = (344.0, 300.0);
 const WIDE: (f64, f64) = (780.0, 240.0);
 
@@ -186,7 +188,7 @@ fn network_is_drawn_without_panicking_at_tiny_sizes() {
             model.dispatch(Msg::Assume(fault.id.to_owned(), false));
         }
         model.dispatch(Msg::Dial("bandwidth.capacity".to_owned(), 2_000));
-        for _ in 0..12 {
+        for _ in first_unless_extended(if waits > 100 { 3 } else { 12 }, 0..12) {
             steps(&mut model, 25);
             for room in [(0.0, 0.0), (1.0, 1.0), (9.0, 300.0), (300.0, 9.0)] {
                 waits += picture(&model, room, ViewAs::Outside).gauges.len();

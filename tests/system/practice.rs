@@ -13,6 +13,7 @@ use lightcone_diagram::event_diagram::{End, Gesture, Layout, Viewport};
 use lightcone_formats::notation::source::{from_run, to_run};
 
 use crate::players::flaws::{Rules, Survey, through_events};
+use crate::seeds::seed_count;
 
 const PHONE: (f64, f64) = (372.0, 480.0);
 const RELAY: &str = "P [a] -> Q [b]\nQ [c] -> R [d]\nP [e] does\n";
@@ -60,7 +61,7 @@ fn on_figure(kind: Kind, source: &str, ask: &str) -> Result<Problem, String> {
 #[test]
 #[ignore = "slow"]
 fn every_problem_kind_can_be_solved_on_a_phone() {
-    for address in addresses(10) {
+    for address in addresses(seed_count(10)) {
         let mut attempt = Attempt::new(address.problem());
         match attempt.problem.key() {
             Answer::Stamps(stamps) => {

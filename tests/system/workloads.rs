@@ -15,6 +15,7 @@ use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_engine::sim::Engine;
 
 use crate::judged;
+use crate::seeds::{first_unless_extended, is_extended};
 
 fn text(workload: &str, name: &str) -> String {
     std::fs::read_to_string(format!("tests/challenges/{workload}/{name}.txt")).expect("a solution")
@@ -47,12 +48,32 @@ fn failure(base: &RunSpec) -> Failure {
     }
 }
 
+/// The incorrect solutions that pass over a hundred runs before they fail. The small size tries only the run
+/// that the golden file records for each.
+const FAILING_LATE: [&str; 3] =
+    ["wrong-expires-after-30-s", "wrong-fast-read-compares-values", "wrong-sum-as-digest"];
+
 /// Submits each incorrect solution of the workload `name` and compares the results with a golden file. Each
 /// failing run must replay from its link, and the correct solution must pass that run.
 fn verdicts(name: &str) {
     let right = text(name, "right");
     let mut told = format!("right: {}\n", challenge::score(&spec(&right)).with_bytes());
+    let golden = format!("{}/tests/golden/workloads/{name}.txt", env!("CARGO_MANIFEST_DIR"));
+    let is_complete = is_extended() || std::env::var_os("UPDATE_EXPECT").is_some();
     for mistake in wrong_solutions(name) {
+        if !is_complete && FAILING_LATE.contains(&mistake.as_str()) {
+            let (recorded, start) =
+                (std::fs::read_to_string(&golden).expect("a file"), format!("{mistake}: run "));
+            let entry = recorded.split("\n\n").find_map(|it| it.strip_prefix(&start)).expect("an entry");
+            let number = entry.split_once(',').and_then(|it| it.0.parse().ok()).expect("a run's number");
+            let run = challenge::nth_run(&spec(&text(name, &mistake)), number);
+            assert!(
+                challenge::judge(&finish(&run)).is_some_and(|it| it.kind != BreachKind::Program),
+                "{mistake}"
+            );
+            writeln!(told, "\n{start}{}", entry.trim_end_matches('\n')).expect("a string");
+            continue;
+        }
         let Failure { run, number, breach, calls, .. } = failure(&spec(&text(name, &mistake)));
         let ended = finish(&Link::parse(&screen::run_link(run.clone())).expect("a link").spec);
         assert_eq!(challenge::judge(&ended).as_ref(), Some(&breach), "{mistake}");
@@ -69,7 +90,6 @@ fn verdicts(name: &str) {
         writeln!(told, "\n{mistake}: run {number}, {count} calls, {label}\n  {concerned}").expect("a string");
         sandbox::story(&ended, None).short().for_each(|it| told += &format!("  - {}\n", it.text));
     }
-    let golden = format!("{}/tests/golden/workloads/{name}.txt", env!("CARGO_MANIFEST_DIR"));
     expect_test::expect_file![golden].assert_eq(&told);
 }
 
@@ -89,12 +109,15 @@ verdicts!(once ids broadcast counter chat register cas);
 #[test]
 #[ignore = "slow"]
 fn submission_has_the_same_outcome_on_any_number_of_threads() {
-    for (workload, name) in [
-        ("ids", "right"),
-        ("once", "wrong-ignores-repeats"),
-        ("register", "wrong-no-disk"),
-        ("counter", "wrong-no-relay"),
-    ] {
+    for (workload, name) in first_unless_extended(
+        2,
+        [
+            ("ids", "right"),
+            ("once", "wrong-ignores-repeats"),
+            ("register", "wrong-no-disk"),
+            ("counter", "wrong-no-relay"),
+        ],
+    ) {
         let base = spec(&text(workload, name));
         let [one, several] =
             [judged::outcome(&base), challenge::submit(&base, Some(5))].map(|outcome| match outcome {

@@ -12,6 +12,7 @@ use lightcone_diagram::{Theme, Tone, svg};
 use super::{PHONE, caption, with};
 use crate::players::flaws::{Flaw, Found, flaws};
 use crate::players::pictures::texts;
+use crate::seeds::is_extended;
 
 /// The picture size in a 1366 × 657 window.
 const WIDE: (f64, f64) = (960.0, 440.0);
@@ -38,7 +39,8 @@ fn look(model: &Model, case: &str, all: &mut BTreeSet<String>) {
 #[ignore = "slow"]
 fn diagram_has_no_layout_defects_under_any_combination_of_faults() {
     let mut all = BTreeSet::new();
-    for bits in 0..256_u32 {
+    for bits in (0..256_u32).filter(|bits| is_extended() || bits.count_ones() <= 1 || bits.is_multiple_of(5))
+    {
         let faults =
             Vec::from_iter(fallacies().enumerate().filter(|(nth, _)| bits >> nth & 1 == 1).map(|it| it.1));
         let (mut model, case) = (with(&faults), if bits == 0 { "none".to_owned() } else { faults.join("+") });

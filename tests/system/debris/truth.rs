@@ -10,6 +10,7 @@ use lightcone_course::scenes::debris::run::{Run, fallacies};
 use lightcone_diagram::debris::{Arrow, DebrisDiagram};
 
 use super::{PHONE, caption, message, plan, with};
+use crate::seeds::is_extended;
 
 /// A rule for verifying a diagram's caption: a phrase, and a predicate on message arrows. A sentence that
 /// contains the phrase is checked with the predicate.
@@ -179,6 +180,9 @@ fn check(model: &Model, faults: &[&str]) -> Vec<&'static str> {
 fn every_caption_sentence_matches_the_diagram() {
     let mut seen = BTreeSet::new();
     for bits in 0..256_u64 {
+        if seen.len() == 36 && !bits.is_multiple_of(5) && !is_extended() {
+            continue;
+        }
         let faults =
             Vec::from_iter(fallacies().enumerate().filter(|(nth, _)| bits >> nth & 1 == 1).map(|it| it.1));
         let mut model = with(&faults);

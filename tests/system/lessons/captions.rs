@@ -19,6 +19,7 @@ use super::truth::stops_short;
 use super::walk::{Sight, Visit, Walked};
 use crate::instruments::{asked, solved};
 use crate::players::learner::{answered, wait};
+use crate::seeds::is_extended;
 
 /// Maximum number of simulation turns to single-step through in each run.
 const MAX_TURNS: usize = 400;
@@ -276,6 +277,9 @@ fn of_the_course_event_captions_have_at_most_ten_words() {
     for (nth, scene) in scenes::ALL.iter().enumerate() {
         let mut model = crate::lab::with_tools(scene);
         failed.extend(wordy_captions(&mut model, scene.id));
+        if !nth.is_multiple_of(3) && !is_extended() {
+            continue;
+        }
         // Repeat with another seed and with two faults that vary from scene to scene.
         model.dispatch(Msg::Seed((1_000 + nth).to_string()));
         for fault in [nth, nth / 2 + 5] {

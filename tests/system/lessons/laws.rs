@@ -24,6 +24,22 @@ const MAX_MOVING_LAWS: usize = 9;
 /// raise it.
 const MAX_COURSE_LOOPS: usize = 31;
 
+/// The prefixes of the names of the costly laws that test code shared by all lessons, rather than a lesson's
+/// content. The small size runs them on a quarter of the course, and on every lesson in `LIGHTCONE_LESSONS`.
+const SAMPLED_LAWS: [&str; 11] = [
+    "camera::",
+    "captions::a_steps_caption_follows_changes_and_steps_back",
+    "captions::program_captions_have_at_most_ten_words",
+    "flow::a_tap_or_a_choice_plays_before_its_verdict_and_a_drag_does_not",
+    "flow::answer_playback_starts_at_the_question_with_a_fixed_axis",
+    "flow::next_after_a_wrong_answer_records_and_shows_what_the_right_one_does",
+    "flow::revisited_step_keeps_its_state",
+    "flow::time_axis_stays_fixed_while_beats_play",
+    "grammar::opening_the_lab_preserves_cards_marks_and_spotlight",
+    "leftovers::",
+    "paper::",
+];
+
 /// Returns all the checks that a lesson must pass. Keep each check on one line.
 #[rustfmt::skip]
 fn laws() -> Vec<Law> {
@@ -109,6 +125,10 @@ fn every_lesson_keeps_every_law() {
     if let Ok(part) = std::env::var("LIGHTCONE_LAWS") {
         laws.retain(|law| law.name.contains(&part));
         assert!(!laws.is_empty(), "LIGHTCONE_LAWS: no law has {part:?} in its name");
+    }
+    if std::env::var_os("LIGHTCONE_LESSONS").is_none() {
+        let is_sampled = |law: &Law| SAMPLED_LAWS.iter().any(|prefix| law.name.starts_with(prefix));
+        laws = laws.into_iter().map(|law| if is_sampled(&law) { law.sampled(4) } else { law }).collect();
     }
     let (lessons, outcome) = (topics.len(), walk(topics, &laws));
     let mut failed = outcome.violations();

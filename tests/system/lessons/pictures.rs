@@ -17,6 +17,7 @@ use crate::players::learner::show_lanes;
 pub use crate::players::learner::{answered, learner, wait};
 pub use crate::players::pictures::staged;
 use crate::players::pictures::{SIZES, shown};
+use crate::seeds::is_extended;
 
 /// Returns the picture that the page draws for the current step at `size`. Time runs downwards on narrow
 /// screens.
@@ -145,6 +146,9 @@ fn failure_label_is_visible_for_every_fault_combination_that_solves_the_exercise
         let (mut broken, mut solved) = (0_u32, 0);
         // Visit the switch combinations in reflected binary order, so that each needs only one flip.
         for switch in (1..1_u32 << flips.len()).map(u32::trailing_zeros) {
+            if solved > 10 && !is_extended() {
+                break;
+            }
             broken ^= 1 << switch;
             model.dispatch(Msg::Assume(flips[switch as usize].0.to_owned(), broken >> switch & 1 == 0));
             let Some(event) = model.guide().decides else { continue };

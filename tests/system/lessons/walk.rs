@@ -23,6 +23,7 @@ use lightcone_diagram::Drawing;
 
 use crate::players::learner::{answer, learner, lesson, lesson_path, show_lanes, wait};
 use crate::players::pictures::{Layout, SIZES, is_narrow, sizes};
+use crate::seeds::{is_extended, min_count};
 
 /// A point within a lesson step at which checks are run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -295,6 +296,8 @@ pub struct Law {
     check: Check,
     needs_run: bool,
     min: fn(usize) -> usize,
+    /// The check runs on about one lesson in this many, unless the test run is extended.
+    period: usize,
 }
 
 impl Law {
@@ -320,7 +323,7 @@ impl Law {
 
     fn new(path: &'static str, check: Check) -> Self {
         let name = path.split_once("lessons::").map_or(path, |(_, name)| name);
-        Self { name, check, needs_run: true, min: |_| 0 }
+        Self { name, check, needs_run: true, min: |_| 0, period: 1 }
     }
 
     pub fn also_without_run(self) -> Self {
@@ -331,6 +334,17 @@ impl Law {
     /// pass vacuously. `min` computes that number from the number of lessons.
     pub fn counting(self, min: fn(usize) -> usize) -> Self {
         Self { min, ..self }
+    }
+
+    /// Restricts the check to about one lesson in every `period`, unless the test run is extended.
+    pub fn sampled(self, period: usize) -> Self {
+        Self { period, ..self }
+    }
+
+    /// Returns whether the check runs on `lesson`. This depends only on the lesson's ID, so a new lesson does
+    /// not change the sample.
+    fn covers(&self, lesson: &Walked) -> bool {
+        is_extended() || lesson.topic.id.bytes().map(usize::from).sum::<usize>().is_multiple_of(self.period)
     }
 
     pub fn makes_moves(&self) -> bool {
@@ -359,6 +373,7 @@ impl WalkReport {
     pub fn shortfalls(&self, laws: &[Law], lessons: usize) -> Vec<String> {
         let shortfall = |law: &Law| {
             let (count, min) = (self.counts.get(law.name).copied().unwrap_or(0), (law.min)(lessons));
+            let min = if law.period > 1 { min_count(min, law.period) } else { min };
             (count < min).then(|| format!("{}: {count} cases, and {min} are needed", law.name))
         };
         laws.iter().filter_map(shortfall).collect()
@@ -416,12 +431,14 @@ pub fn walk(mut topics: Vec<&'static Topic>, laws: &[Law]) -> WalkReport {
 fn walk_lesson(lesson: &Walked, laws: &[Law], outcome: &mut WalkReport) {
     let (parsed, mut model) = (&lesson.parsed, learner(lesson.topic.id));
     let plain = PictureSpec::default();
+    let laws = Vec::from_iter(laws.iter().filter(|law| law.covers(lesson)));
     for (index, step) in parsed.steps.iter().enumerate() {
         let pictured =
             if matches!(step.task, Task::Text) { parsed.pictured_index(index) } else { Some(index) };
         let picture = pictured.and_then(|it| parsed.steps[it].run.as_ref()).map_or(&plain, |it| &it.picture);
         let at = At { lesson, index, step, picture };
-        let laws: Vec<&Law> = laws.iter().filter(|law| step.run.is_some() || !law.needs_run).collect();
+        let laws: Vec<&Law> =
+            laws.iter().copied().filter(|law| step.run.is_some() || !law.needs_run).collect();
         // Driving the model may also panic outside a law. In that case, continue with the next step.
         let mut of_walk = WalkReport::default();
         let has_returned = of_walk.call("the walk", lesson, &format!("/{}", at.id()), || {

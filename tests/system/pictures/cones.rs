@@ -9,6 +9,7 @@ use lightcone_engine::base::{Cause, Chance, EventId, NodeId, Seed};
 use lightcone_engine::sim::Trace;
 
 use super::laws::cases;
+use crate::seeds::is_extended;
 
 /// Returns `[past, future]`: for each event, whether it is in the causal past of `chosen`, and whether it is
 /// in the causal future. Both include `chosen` itself.
@@ -105,6 +106,9 @@ pub fn cone_errors_on_stage(model: &Model, view: &View, chosen: EventId) -> (Vec
 fn shading_matches_the_causal_past_and_future_in_random_runs() {
     let mut all = 0;
     for case in cases().take(3) {
+        if all > 2_000 && case.seed > 2 && !is_extended() {
+            break;
+        }
         case.each(8, |view, picture, _| {
             // Skip the wall-clock axis: if a clock is set back, the causal past may not be contiguous on it.
             let Some(chosen) = view.selected_event().filter(|_| view.axis != Axis::Wall) else { return };

@@ -16,6 +16,7 @@ use lightcone_engine::sim::{Engine, EventKind, Outcome, Trace};
 
 use super::runs;
 use crate::pictures::space_time;
+use crate::seeds::seed_count;
 
 /// Maximum number of line segments drawn per frame. See `lightcone_diagram::Drawing::weight`.
 const MAX_SEGMENTS: usize = 2_000;
@@ -187,7 +188,7 @@ fn every_event_in_the_visible_time_range_is_drawn_or_counted_in_a_group() {
 #[ignore = "slow"]
 fn arrows_point_forwards_except_on_the_wall_clock_axis() {
     for case in cases() {
-        case.each(12, |view, picture, _| {
+        case.each(seed_count(12), |view, picture, _| {
             let forward = view.axis != Axis::Wall;
             for arrow in &picture.arrows {
                 assert!(!forward || arrow.to.x >= arrow.from.x - 1e-9, "{arrow:?}");
@@ -203,7 +204,7 @@ fn arrows_point_forwards_except_on_the_wall_clock_axis() {
 #[ignore = "slow"]
 fn every_lost_message_in_the_visible_time_range_is_drawn_or_counted_as_omitted() {
     for case in cases() {
-        case.each(12, |view, picture, index| {
+        case.each(seed_count(12), |view, picture, index| {
             let trace = case.trace();
             let rows: BTreeSet<NodeId> = picture.lanes.iter().map(|lane| lane.node).collect();
             let window = picture.frame.window;

@@ -9,6 +9,7 @@ use lightcone_engine::base::{Duration, EventId, NodeId};
 use lightcone_engine::sim::{Act, Note, NoteKind, Trace};
 
 use crate::pictures::space_time;
+use crate::seeds::first_unless_extended;
 
 /// Width of a single event's mark, in pixels. For a mark that merges several events, the tests use its drawn
 /// width.
@@ -99,7 +100,8 @@ fn event_dots_of_the_same_node_do_not_overlap() {
 fn zooming_in_separates_merged_events_with_different_times() {
     let mut parted = 0;
     each(|scene, trace, index, picture| {
-        for pile in picture.blocks.iter().filter(|block| block.form == BlockForm::Pile) {
+        let piles = picture.blocks.iter().filter(|block| block.form == BlockForm::Pile);
+        for pile in first_unless_extended(if parted > 20 { 1 } else { usize::MAX }, piles) {
             let (from, to) = (index.place(trace, pile.first), index.place(trace, pile.last));
             if to <= from || index.lane(trace, pile.node).len() > 1_000 {
                 continue;

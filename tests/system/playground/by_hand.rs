@@ -16,6 +16,7 @@ use lightcone_engine::sim::{Act, EventKind, FaultKind, MessageRef, NodeStatus};
 use super::addresses::{assert_carried, fragment, open, visit};
 use super::controls::{COMMIT, all, opened, play_out};
 use super::task_links::opened_task;
+use crate::seeds::is_extended;
 
 const QUORUM: &str = "quorum-store";
 
@@ -69,8 +70,11 @@ fn receive_newest(model: &mut Model, count: usize) -> Vec<MessageRef> {
 #[ignore = "slow"]
 fn the_chosen_message_comes_next_and_the_link_replays_to_the_same_run() {
     for id in ["raft", "paxos", COMMIT, QUORUM] {
-        let mut longest = 0;
+        let (mut longest, required) = (0, if id == "raft" || id == QUORUM { 35 } else { 9 });
         for seed in 0..4_u64 {
+            if seed >= 2 && longest >= required && !is_extended() {
+                break;
+            }
             let mut state = seed;
             let mut below = |bound: usize| {
                 state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -110,7 +114,7 @@ fn the_chosen_message_comes_next_and_the_link_replays_to_the_same_run() {
             assert_eq!(visited.trace().hash(), model.trace().hash(), "{id}, seed {seed}");
             assert_eq!(hold::is_held(&visited), hold::is_held(&model), "{id}, seed {seed}");
         }
-        assert!(longest >= if id == "raft" || id == QUORUM { 35 } else { 9 }, "{id}: {longest}");
+        assert!(longest >= required, "{id}: {longest}");
     }
 }
 

@@ -11,6 +11,7 @@ use lightcone_engine::base::{Cause, Chance, Draw, EventId, NodeId, Seed};
 use lightcone_engine::sim::{Act, EventKind, Outcome, SpanKind};
 
 use super::controls::{self, COMMIT};
+use crate::seeds::one_in;
 
 fn opened(id: &str) -> Model {
     let mut model = controls::opened(id);
@@ -113,9 +114,9 @@ fn each_caption_is_about_its_own_step() {
 #[test]
 #[ignore = "slow"]
 fn each_caption_is_about_its_own_step_in_every_scenario_after_random_actions() {
-    for heading in protocols::headings() {
+    for (place, heading) in protocols::headings().iter().enumerate() {
         let scenarios = protocols::load(heading.id).expect("a protocol").scenarios();
-        for scenario in scenarios.iter().map(|it| Some(it.id)).chain([None]) {
+        for scenario in one_in(4, place, scenarios.iter().map(|it| Some(it.id)).chain([None])) {
             check_random_actions(heading.id, scenario, 2);
         }
     }

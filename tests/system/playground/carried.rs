@@ -14,6 +14,7 @@ use lightcone_engine::sim::{Act, EventKind, FaultKind, MessageRef};
 use super::addresses::{fragment, visit};
 use super::controls::{COMMIT, opened};
 use super::task_links::opened_task;
+use crate::seeds::one_in;
 
 /// A task to restore Linearizability, in which the loss of Bob's query to Replica 3 is locked.
 const RESTORING_TASK: &str = "task-quorum-store-12g1000gz6t02g1002000g1r24014qj5c4308g1g030000bxz7jx";
@@ -184,8 +185,8 @@ fn change_and_its_reverse_give_the_same_commit() {
 #[test]
 #[ignore = "slow"]
 fn change_and_its_reverse_give_the_same_run_of_every_protocol() {
-    for (place, heading) in (0..).zip(protocols::headings()) {
-        (0..3).for_each(|seed| check_reversal(heading.id, 3 * place + seed));
+    for (place, heading) in protocols::headings().iter().enumerate() {
+        one_in(3, place, 0..3).for_each(|seed| check_reversal(heading.id, 3 * place as u64 + seed));
     }
 }
 

@@ -18,6 +18,7 @@ use lightcone_engine::sim::{Act, EventKind};
 
 use super::drawings;
 use crate::players::flips::switches;
+use crate::seeds::one_in;
 
 /// The size of the Lab's picture in a window of 1366 by 657 pixels.
 const LAPTOP: (f64, f64) = (1096.0, 420.0);
@@ -184,8 +185,8 @@ fn timestamps_and_cones_of_every_healthy_protocol_follow_from_its_picture() {
 #[test]
 #[ignore = "slow"]
 fn timestamps_and_cones_follow_from_the_picture_under_every_switch() {
-    for heading in protocols::headings() {
-        for (nth, switch) in switches().enumerate() {
+    for (place, heading) in protocols::headings().iter().enumerate() {
+        for (nth, switch) in one_in(4, place, switches().enumerate()) {
             let mut model = opened(heading.id);
             let is_held = model.settings().assume[switch];
             fit::flip(&mut model, switch, !is_held);

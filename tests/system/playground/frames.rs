@@ -12,6 +12,7 @@ use lightcone_engine::base::{Duration, EventId, NodeId};
 use lightcone_engine::sim::{Act, EventKind};
 
 use super::controls::{all, opened};
+use crate::seeds::one_in;
 
 /// The size of the Lab's picture in a window of 1366 by 657 pixels.
 const LAPTOP: (f64, f64) = (1096.0, 420.0);
@@ -100,7 +101,7 @@ fn is_in_view(stage: &Stage, event: EventId) -> bool {
 #[ignore = "slow"]
 fn past_fills_half_the_width_at_every_key_event_and_every_verdict_shows_its_evidence() {
     let mut faults = Vec::new();
-    for name in scenarios() {
+    for name in one_in(3, 0, scenarios()) {
         let mut model = open(&name);
         for key in scenario::key_events(&model) {
             for size in SIZES {
@@ -164,7 +165,7 @@ fn step_glides_to_the_next_frame_unless_motion_is_reduced() {
 #[test]
 #[ignore = "slow"]
 fn play_holds_every_caption_for_its_reading_time_and_little_longer() {
-    for name in scenarios() {
+    for name in one_in(3, 1, scenarios()) {
         let mut model = open(&name);
         let keys = scenario::key_events(&model);
         let mut seconds = vec![0.0; keys.len()];

@@ -12,6 +12,7 @@ use lightcone_engine::base::{Duration, EventId, NodeId};
 use lightcone_engine::sim::{Act, EventKind};
 
 use crate::players::flaws::{box_of, figures, flaws, ink, reaches, words};
+use crate::seeds::one_in;
 
 /// The size of the Lab's picture in a window of 1366 by 657 pixels.
 const LAPTOP: (f64, f64) = (1096.0, 420.0);
@@ -82,7 +83,7 @@ fn every_healthy_run_passes_the_layout_checks_in_both_of_its_pictures() {
 #[ignore = "slow"]
 fn after_every_flip_the_named_message_is_labelled_and_the_outcome_is_in_view() {
     let mut unreadable = Vec::new();
-    for (id, fault) in ids().flat_map(|id| FAULTS.map(|fault| (id, fault))) {
+    for (id, fault) in one_in(3, 0, ids().flat_map(|id| FAULTS.map(|fault| (id, fault)))) {
         let model = flipped(id, fault);
         let named = effect::named_message(&model);
         for size in [LAPTOP, PHONE] {

@@ -13,6 +13,8 @@ use lightcone_diagram::shape::Drawing;
 use lightcone_engine::base::{Duration, EventId, TrueTime};
 use lightcone_engine::sim::{Act, EventKind, Position};
 
+use crate::seeds::{min_count, one_in};
+
 const COMMIT: &str = "#home/two-phase-commit";
 /// The sizes of the picture beside the panel on a laptop, and below it on a phone.
 const SIZES: [(f64, f64); 2] = [(700.0, 420.0), (374.0, 200.0)];
@@ -94,7 +96,7 @@ fn asked(model: &mut Model, onward: &Msg) -> Vec<usize> {
 #[ignore = "slow"]
 fn it_asks_at_key_events_at_new_branches_and_at_every_third_repetition() {
     let mut total = 0;
-    for fragment in addresses() {
+    for fragment in one_in(4, 0, addresses()) {
         let mut model = visit(&fragment);
         model.dispatch(Msg::ToEnd);
         let keys = Vec::from_iter(scenario::key_events(&model).iter().map(|key| key.event));
@@ -120,7 +122,7 @@ fn it_asks_at_key_events_at_new_branches_and_at_every_third_repetition() {
         }
         total += expected.len();
     }
-    assert!(total > 50, "{total}");
+    assert!(total > min_count(50, 4), "{total}");
 }
 
 #[test]
@@ -247,8 +249,10 @@ fn a_question_looks_the_same_whatever_happens_after_it() {
 #[ignore = "slow"]
 fn every_protocol_can_be_predicted_under_every_fault() {
     let mut total = 0;
-    for heading in protocols::headings() {
-        for fault in ["reliable", "bandwidth", "secure", "topology", "administrator", "homogeneous"] {
+    for (place, heading) in protocols::headings().iter().enumerate() {
+        for fault in
+            one_in(3, place, ["reliable", "bandwidth", "secure", "topology", "administrator", "homogeneous"])
+        {
             let mut model = predicting(&format!("#home/{}", heading.id));
             fit::flip(&mut model, fault, false);
             assert_eq!(
@@ -283,7 +287,7 @@ fn every_protocol_can_be_predicted_under_every_fault() {
             }
         }
     }
-    assert!(total > 200, "{total}");
+    assert!(total > min_count(200, 3), "{total}");
 }
 
 #[test]

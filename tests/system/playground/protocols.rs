@@ -12,6 +12,8 @@ use lightcone_course::scenes::{RunSpec, Verdict};
 use lightcone_engine::base::{Duration, Seed, TrueTime};
 use lightcone_engine::sim::{Act, Engine, NoteKind};
 
+use crate::seeds::one_in;
+
 const FILE: &str = protocols::catalogue::ENTRIES;
 
 /// Returns every protocol that `programs.rs` does not cover, with the settings that make it safe and live, and the
@@ -286,7 +288,9 @@ fn protocols_recover_from_a_crash_or_partition_of_any_node_at_any_moment() {
         let trace = engine.trace();
         let mut times = Vec::from_iter(trace.events().map(|event| trace.at(event).0 / 1_000_000));
         times.dedup();
-        for (from, node) in times.iter().flat_map(|time| trace.names().iter().map(move |node| (time, node))) {
+        let cases = times.iter().flat_map(|time| trace.names().iter().map(move |node| (time, node)));
+        // A prime period spreads the sample over the nodes.
+        for (from, node) in one_in(7, 0, cases) {
             for (harm, repair, length) in
                 [("crash", "restart", 250), ("crash", "restart", 12_000), ("isolate", "heal", 12_000)]
             {

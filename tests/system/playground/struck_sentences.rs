@@ -10,6 +10,7 @@ use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{Act, EventKind};
 
 use super::addresses::visit;
+use crate::seeds::one_in;
 
 const CHOICES: &str = include_str!("struck_sentences/choices.txt");
 
@@ -78,7 +79,7 @@ fn wrong_answers(model: &Model) -> Vec<String> {
 #[ignore = "slow"]
 fn right_choice_is_what_the_node_did() {
     let mut faults = Vec::new();
-    for (id, safeguard) in all() {
+    for (id, safeguard) in one_in(3, 0, all()) {
         let found = wrong_answers(&reviewed(id, safeguard.id));
         faults.extend(found.iter().map(|it| format!("{id}, {}: {it}", safeguard.id)));
     }

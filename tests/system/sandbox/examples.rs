@@ -6,6 +6,7 @@ use lightcone_course::lesson::Outline;
 use lightcone_course::scenes::sandbox;
 
 use super::{finish, spec};
+use crate::seeds::is_extended;
 
 /// For each example, a piece of its code, a mistake to put in its place, and the message of the assertion that fails.
 const MISTAKES: [[&str; 3]; 4] = [
@@ -32,7 +33,8 @@ fn assertion_of_each_example_catches_a_mistake() {
 #[ignore = "slow"]
 fn assertions_of_the_examples_hold_under_faults() {
     for text in examples() {
-        let searched = RandomFaults::new(&spec(&text), 20_000, Some(1)).advance(usize::MAX);
+        let searched = RandomFaults::new(&spec(&text), if is_extended() { 20_000 } else { 5_000 }, Some(1))
+            .advance(usize::MAX);
         assert!(matches!(searched, Some(Searched::NoneFound(_))), "{searched:?}");
     }
 }

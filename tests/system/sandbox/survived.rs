@@ -10,6 +10,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Act, EventKind};
 
 use super::finish;
+use crate::seeds::first_unless_extended;
 
 const REDLOCK: &str = include_str!("bugs/redlock-fixed.txt");
 
@@ -93,9 +94,9 @@ fn sample_run_is_not_shown_for_a_different_program_or_without_faults() {
 #[test]
 #[ignore = "slow"]
 fn passing_submission_shows_a_sample_run_with_faults() {
-    for text in
-        [include_str!("../../challenges/once/right.txt"), include_str!("../../challenges/counter/right.txt")]
-    {
+    let texts =
+        [include_str!("../../challenges/once/right.txt"), include_str!("../../challenges/counter/right.txt")];
+    for text in first_unless_extended(1, texts) {
         let mut model = sandbox_with_program(text);
         let (first, calm) = (model.spec(), model.trace().hash());
         let standing = |model: &Model| submission::view(model).map(|view| (view.standing, view.is_other_run));

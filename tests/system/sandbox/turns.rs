@@ -7,6 +7,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Act, Engine, EventKind, Face};
 
 use super::{SHIPPED, TOUR, finish, spec, stormy};
+use crate::seeds::one_in;
 
 /// A test program whose handlers print their input, and the node's fields on entry and on exit. The test
 /// replaces each `LINE` in it with the number of that line.
@@ -131,7 +132,7 @@ fn last_change_returns_the_latest_step_that_modified_the_field() {
     assert_eq!((turns.last_change(9, 3), turns.last_change(usize::MAX, 0)), (None, None));
 }
 
-/// Runs every shipped program under faults, and compares the debugger's view of each turn with the trace.
+/// Runs the shipped programs under faults, and compares the debugger's view of each turn with the trace.
 /// This also exercises an assertion in the judge: recording a handler call for the debugger must not change
 /// its outcome or steps.
 #[test]
@@ -139,7 +140,7 @@ fn last_change_returns_the_latest_step_that_modified_the_field() {
 fn debugger_agrees_with_the_trace_for_every_shipped_program() {
     let mut requests = 0;
     let challenge = ("cas".to_owned(), include_str!("../../challenges/cas/right.txt").to_owned());
-    for (name, text) in SHIPPED.iter().cloned().chain([challenge]) {
+    for (name, text) in one_in(4, 0, SHIPPED.iter().cloned()).chain([challenge]) {
         let mut engine = stormy(&text).start();
         while engine.turns() < 100 && engine.step().is_ok() {}
         let (turns, trace) = (Turns::of(&engine), engine.trace());

@@ -8,6 +8,7 @@ use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{Act, PlannedFault, PlannedFaultKind};
 
 use super::{finish, spec, text};
+use crate::seeds::is_extended;
 
 /// Returns the basic runs and the stress runs for the correct solution of `workload`.
 fn runs(workload: &Workload) -> (Vec<RunSpec>, Vec<RunSpec>) {
@@ -73,12 +74,18 @@ fn faults_in_stress_tests_match_the_table_in_the_manual() {
             let of = |client| calls.iter().filter(|call| call.client == client).count();
             calls.iter().take(10).map(|call| of(call.client)).max().unwrap_or(0)
         });
-        let found = [
+        let mut found = vec![
             longest(cuts.map(|it| it.until.since(it.from).0)),
             longest(copying.map(|run| dial(run, "reliable.lag"))),
-            (busiest.max().expect("a long run") / 10 * 10).to_string(),
         ];
-        assert_eq!(row("### Stress runs", workload), found, "{name}");
+        let mut listed = row("### Stress runs", workload);
+        // Only the last column needs the long runs to be simulated.
+        if is_extended() || name == "ids" {
+            found.push((busiest.max().expect("a long run") / 10 * 10).to_string());
+        } else {
+            listed.pop();
+        }
+        assert_eq!(listed, found, "{name}");
     }
 }
 

@@ -7,6 +7,7 @@ use lightcone_course::challenge::{self, BreachKind, Failure, WORKLOADS};
 use lightcone_course::scenes::sandbox::{self, Review};
 
 use super::{failure, finish, spec, text};
+use crate::seeds::is_extended;
 
 /// Builds a program for `workload` whose nodes never message each other. `request` is the body of its request
 /// handler.
@@ -112,7 +113,18 @@ fn handler_that_never_returns_in_a_stress_test_fails_the_submission() {
         ("self.request(call, request, net); return;", "recurses"),
     ] {
         let body = format!("{COUNT} if self.disk > 90 {{ {action} }} net.answer(call, id);");
-        let Failure { run, breach, .. } = failure(&spec(&alone("ids", &body)));
+        let base = spec(&alone("ids", &body));
+        let (run, breach) = if is_extended() {
+            let Failure { run, breach, .. } = failure(&base);
+            (run, breach)
+        } else {
+            // Shrinking would execute the endless handler thousands of times.
+            assert_eq!(challenge::passes(&base, None), None, "{action}");
+            let mut runs =
+                (1..=base.workload().expect("a workload").runs()).map(|it| challenge::nth_run(&base, it));
+            runs.find_map(|run| challenge::judge(&finish(&run)).map(|breach| (run, breach)))
+                .expect("a failure")
+        };
         assert!(run.settings().dials.contains_key("workload.storm"), "only stress tests are this long");
         assert!(breach.kind == BreachKind::Program && breach.sentence.contains(told), "{breach:?}");
     }

@@ -15,6 +15,7 @@ use lightcone_faults::{defences, fates};
 
 use crate::playground::dots::{assert_matches_picture, on_laptop, opened, whole_run};
 use crate::playground::drawings;
+use crate::seeds::one_in;
 
 const CHECKOUT: &str = include_str!("../drawings/checkout.txt");
 
@@ -67,7 +68,7 @@ fn timestamps_follow_from_the_picture_and_only_first_losses_have_a_cross() {
 #[test]
 #[ignore = "slow"]
 fn timestamps_follow_from_the_picture_of_every_protocol_under_every_defence() {
-    for heading in protocols::headings() {
+    for heading in one_in(4, 0, protocols::headings()) {
         assert_follows_under_each_defence(heading.id, &|| opened(heading.id));
     }
 }

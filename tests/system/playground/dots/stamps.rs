@@ -12,6 +12,7 @@ use lightcone_engine::clocks;
 
 use crate::players::flips::switches;
 use crate::playground::drawings;
+use crate::seeds::one_in;
 
 /// The size of the Lab's picture in a window of 1366 by 657 pixels.
 const LAPTOP: (f64, f64) = (1094.0, 411.0);
@@ -111,20 +112,26 @@ fn check(model: &mut Model, clocks: &[&str], needs_all: bool, run: &str, found: 
     }
 }
 
-/// Checks each scenario of a protocol at every key event and at its end.
+/// Checks each scenario of a protocol at every key event and at its end. The small size uses one of `clocks`
+/// for each picture, in rotation.
 fn check_scenarios(id: &str, clocks: &[&str], found: &mut Vec<String>) {
+    let mut pictures = 0;
+    let mut next_clocks = || {
+        pictures += 1;
+        Vec::from_iter(one_in(clocks.len(), pictures, clocks.iter().copied()))
+    };
     for offered in protocols::load(id).expect("a protocol").scenarios() {
         let mut model = opened(id);
         scenario::open(&mut model, offered.id).expect("a scenario");
         play(&mut model);
         for nth in 1..=scenario::key_events(&model).len() {
-            check(&mut model, clocks, true, &format!("{id}/{}, key {nth}", offered.id), found);
+            check(&mut model, &next_clocks(), true, &format!("{id}/{}, key {nth}", offered.id), found);
             model.dispatch(Msg::Step);
         }
-        check(&mut model, clocks, true, &format!("{id}/{}, verdict", offered.id), found);
+        check(&mut model, &next_clocks(), true, &format!("{id}/{}, verdict", offered.id), found);
         if !protocol::is_at_end(&model) {
             model.dispatch(Msg::ToEnd);
-            check(&mut model, clocks, true, &format!("{id}/{}, end", offered.id), found);
+            check(&mut model, &next_clocks(), true, &format!("{id}/{}, end", offered.id), found);
         }
     }
 }
@@ -154,9 +161,9 @@ fn every_timestamp_of_every_scenario_stands_at_its_own_dot_at_every_key_event() 
 #[ignore = "slow"]
 fn every_timestamp_stands_at_its_own_dot_under_every_switch() {
     let mut found = Vec::new();
-    for id in protocols::headings().iter().map(|heading| heading.id) {
+    for (place, id) in protocols::headings().iter().map(|heading| heading.id).enumerate() {
         check(&mut opened(id), &all_clocks(), true, id, &mut found);
-        for switch in switches() {
+        for switch in one_in(4, place, switches()) {
             let mut model = opened(id);
             let is_held = model.settings().assume[switch];
             fit::flip(&mut model, switch, !is_held);

@@ -100,7 +100,7 @@ fn try_random_runs(id: &str, seeds: u64) {
 #[test]
 #[ignore = "slow"]
 fn verdicts_agree_on_random_runs_of_every_task() {
-    let seeds = if crate::seeds::is_extended() { 20 } else { 2 };
+    let seeds = if crate::seeds::is_extended() { 20 } else { 1 };
     let teachers = RELEASED.lines().filter_map(|line| line.split(' ').next());
     let teachers = teachers.filter(|id| task_link::is_task(id) && !task_link::BUILT_IN.contains(id));
     for id in task_link::BUILT_IN.into_iter().chain(teachers).chain([BLOCK_PAXOS]) {

@@ -246,7 +246,7 @@ fn random_commands_solve_no_task_that_asks_for_a_fault_or_a_setting() {
     ids.sort();
     ids.dedup();
     let (seeds, mut solved, mut restoring) =
-        (if crate::seeds::is_extended() { 20 } else { 3 }, Vec::new(), 0);
+        (if crate::seeds::is_extended() { 20 } else { 1 }, Vec::new(), 0);
     for id in &ids {
         let mut student = opened_task(id);
         let task = protocol_task::current(&student).unwrap();
