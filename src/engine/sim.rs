@@ -55,7 +55,7 @@ pub use card::{Card, EntryState, Item, LogEntry, Row, Widget};
 pub use cast::{Icon, Member};
 pub use codec::{Codec, FRAME_BYTES};
 pub use column::Column;
-pub use context::{Context, Received, TimerId};
+pub use context::{Context, Published, Received, TimerId};
 pub use defences::{Defences, fates as defence_fates};
 pub use dial::{BadSetting, Dial, DialChoice, Settings, Unit};
 pub use effects::Effects;

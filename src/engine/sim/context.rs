@@ -2,8 +2,10 @@
 //!
 //! Must not expose true time, or depend on any fault or scene.
 
+use std::any::Any;
 use std::cell::Cell;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -46,6 +48,9 @@ impl TimerId {
 /// A handle to a received message, for use with `Context::about`. A program may store it, even on disk.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Received(pub(crate) Option<MessageRef>);
+
+/// A value that a program has [published](Context::publish).
+pub type Published = Arc<dyn Any + Send + Sync>;
 
 /// A program's interface to its node during one handler call (turn): clocks, disk, timers and the network.
 pub struct Context<'a> {
@@ -293,6 +298,14 @@ impl Context<'_> {
         self.outbox.commands.push(Command::Decide(label, about));
     }
 
+    /// Passes `value` to the run's [monitor](super::Monitor), and to the record of an explained run. It goes with
+    /// the command before it, so a crash within the handler loses both or neither.
+    #[doc(hidden)]
+    pub fn publish(&mut self, value: Published) {
+        self.outbox.commands.push(Command::Publish(self.outbox.published.len() as u32));
+        self.outbox.published.push(value);
+    }
+
     /// Returns a handle to the message that is being handled. It can be passed to [`Self::about`] now or in a
     /// later handler call.
     #[doc(hidden)]
@@ -457,6 +470,8 @@ pub(crate) enum Command {
     Log { start: u32, end: u32 },
     /// Records a span, belief or client operation in the trace.
     Remark(NoteCommand),
+    /// Passes the value with this index in the outbox's `published` to the monitor.
+    Publish(u32),
 }
 
 /// The commands, such as sends, that a program issued in one handler call, with their payloads. The buffers
@@ -482,6 +497,8 @@ pub(crate) struct Outbox {
     /// The number of nonces generated during the current handler call. Each uses a random stream, but does
     /// not count as a random choice by the program.
     pub(crate) nonces: u64,
+    /// The values that were passed to [`Context::publish`].
+    pub(crate) published: Vec<Published>,
     /// The branches taken during the current handler call, or `None` unless the run is being explained.
     pub(crate) rules: Option<Vec<Rule>>,
 }
@@ -493,6 +510,7 @@ impl Outbox {
         self.is_again = false;
         self.is_reply = false;
         self.travel_times.clear();
+        self.published.clear();
         self.next_travel = None;
         self.received = Received::default();
         self.about = None;
@@ -505,7 +523,8 @@ impl Outbox {
     /// Trace annotations (`Command::Remark`) are not counted in `count`, so adding one to a program does not
     /// move its crash point.
     pub(crate) fn commands_before_crash(&self, count: u16) -> usize {
-        let counted = self.commands.iter().enumerate().filter(|(_, it)| !matches!(it, Command::Remark(_)));
+        let is_counted = |it: &Command| !matches!(it, Command::Remark(_) | Command::Publish(_));
+        let counted = self.commands.iter().enumerate().filter(|(_, it)| is_counted(it));
         counted.map(|(place, _)| place).nth(count.into()).unwrap_or(self.commands.len())
     }
 }

@@ -71,6 +71,8 @@ struct Scratch {
     outbox: Outbox,
     effects: Effects,
     touched: Vec<network_context::Touched>,
+    /// The published values that the monitor has yet to see, each with the number of events before it.
+    published: Vec<(usize, super::Published)>,
     /// The records of the handler calls, which do accumulate. `None` unless the run is being explained.
     explainer: Option<explain::Explainer>,
 }

@@ -203,7 +203,7 @@ impl IsolatedNode {
                 // These commands affect only the trace.
                 Command::Local(..) | Command::Decide(..) | Command::Log { .. } | Command::Remark(_) => {}
                 // Addresses never become stale here, and only agents, which are not scene nodes, can spoof.
-                Command::LookUp(_) | Command::Cue { .. } | Command::Pose { .. } => {}
+                Command::LookUp(_) | Command::Cue { .. } | Command::Pose { .. } | Command::Publish(_) => {}
             }
         }
         next.node.timers.sort_unstable_by(|one, other| one.id.cmp(&other.id));

@@ -6,8 +6,9 @@ use std::sync::Arc;
 use serde::de::DeserializeOwned;
 
 use super::Codec;
+use super::context::Published;
 use super::node::Node;
-use super::program::Program;
+use super::program::{Order, Program};
 use super::tape::planned::{PlannedFaultKind, in_force};
 use super::tape::{Act, Action};
 use super::trace::Trace;
@@ -51,6 +52,12 @@ pub struct Observed<'a> {
     pub events: usize,
     /// A counter for the monitor's own use, saved with the run's state between checks.
     pub spent: u64,
+    /// Like `spent`, for any value. Checkpoints share it, so the monitor must copy it before it changes it.
+    pub memory: Option<Published>,
+    /// The values that the node has just published, each with the number of events before it.
+    pub published: &'a [(usize, Published)],
+    /// A list to which the monitor can add orders, which the nodes handle like a `Context::cue`.
+    pub cues: Vec<(NodeId, Order)>,
     /// The trace recorded so far.
     pub trace: &'a Trace,
     /// The recorded interventions, such as crashes, that have been applied so far.
@@ -65,6 +72,11 @@ pub struct Observed<'a> {
 }
 
 impl<'a> Observed<'a> {
+    /// Returns the true time.
+    pub const fn now(&self) -> TrueTime {
+        self.now
+    }
+
     /// Returns a node's program, or `None` if the node is down or the program is not a `P`.
     pub fn program<P: Program + 'static>(&self, node: NodeId) -> Option<&'a P> {
         self.nodes.get(node.index())?.program.as_ref()?.as_any().downcast_ref()

@@ -95,6 +95,20 @@ pub struct Call {
     pub(crate) nth: u32,
 }
 
+impl Call {
+    /// Returns the handle of the operation with this [number](Self::number).
+    #[doc(hidden)]
+    pub const fn numbered(nth: u32) -> Self {
+        Self { nth }
+    }
+
+    /// Returns the zero-based number of the operation among those of its node.
+    #[doc(hidden)]
+    pub const fn number(self) -> u32 {
+        self.nth
+    }
+}
+
 /// A program's request to start or end a trace annotation (note), which records an activity, a belief or a
 /// client operation.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -32,6 +32,7 @@ pub struct Script {
     pub(crate) monitor: Option<Shared>,
     pub(crate) is_verbatim: bool,
     pub(crate) is_fifo: bool,
+    pub(crate) delays_keep_order: bool,
     pub(crate) has_silent_timers: bool,
     pub(crate) first_exempt: Option<NodeId>,
     pub(crate) processes: Vec<Vec<NodeId>>,
@@ -68,6 +69,13 @@ impl Script {
     pub fn fifo(&mut self) -> &mut Self {
         self.is_fifo = true;
         self
+    }
+
+    /// Like [`Self::fifo`], but a message that the user delays also holds up those behind it.
+    #[doc(hidden)]
+    pub fn strict_fifo(&mut self) -> &mut Self {
+        self.delays_keep_order = true;
+        self.fifo()
     }
 
     /// Makes timers expire without recording an event, so that they do not advance the logical clocks.

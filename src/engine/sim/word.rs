@@ -70,6 +70,12 @@ impl From<String> for Word {
     }
 }
 
+impl Default for Word {
+    fn default() -> Self {
+        Self::new("")
+    }
+}
+
 impl From<&Self> for Word {
     fn from(word: &Self) -> Self {
         word.clone()
@@ -109,6 +115,12 @@ impl PartialEq<str> for Word {
 impl PartialEq<&str> for Word {
     fn eq(&self, other: &&str) -> bool {
         self.as_str() == *other
+    }
+}
+
+impl PartialEq<Word> for &str {
+    fn eq(&self, other: &Word) -> bool {
+        *self == other.as_str()
     }
 }
 

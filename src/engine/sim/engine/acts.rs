@@ -423,7 +423,32 @@ impl Engine {
         let entry = packet.fate_entry(self.state.now, who, "held back", Outcome::Onward);
         self.trace.record_fate(FateEntry { size: by.0, unit: FateUnit::Nanos, ..entry });
         packet.at = packet.at.max(self.state.now) + by;
+        let until = packet.at;
         self.launch(*packet);
+        if self.setup.script.delays_keep_order {
+            self.hold_up_behind(name, until);
+        }
+    }
+
+    /// Delays the later messages between the ends of `name` that would arrive before it, at the time `until`.
+    fn hold_up_behind(&mut self, name: MessageRef, until: TrueTime) {
+        for other in self.in_flight() {
+            let is_behind =
+                (other.name.from, other.name.to) == (name.from, name.to) && other.name.nth > name.nth;
+            let is_early = other.held_by.is_none() && self.state.now + other.remaining <= until;
+            if is_behind
+                && is_early
+                && let Some(packet) = self.pick_up(other.name)
+            {
+                let entry = packet.fate_entry(self.state.now, "network", "kept in order", Outcome::Onward);
+                self.trace.record_fate(FateEntry {
+                    size: until.since(packet.at).0,
+                    unit: FateUnit::Nanos,
+                    ..entry
+                });
+                self.launch(Packet { at: until, ..*packet });
+            }
+        }
     }
 
     fn find_fault(&self, id: &str) -> Result<usize, String> {

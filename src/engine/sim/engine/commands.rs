@@ -101,6 +101,10 @@ impl Engine {
                 self.trace.event(NewEvent::of(kind, id, at, label, about));
             }
             Command::Remark(ref remark) => self.trace.record_note(id, at, remark),
+            Command::Publish(index) => {
+                let value = self.scratch.outbox.published[index as usize].clone();
+                self.scratch.published.push((self.trace.len(), value));
+            }
             Command::Log { start, end } => {
                 let text = String::from_utf8_lossy(&bytes[start as usize..end as usize]).into_owned();
                 self.trace.write_log(LogLine { node: id, at, text });
@@ -109,7 +113,7 @@ impl Engine {
     }
 
     /// Lets a node handle another node's cue. It gets an outbox of its own, because the sender's is in use.
-    fn cue(&mut self, to: NodeId, order: &Order) {
+    pub(super) fn cue(&mut self, to: NodeId, order: &Order) {
         let Some(node) = self.state.nodes.get_mut(to.index()) else { return };
         if node.status == NodeStatus::Down {
             return;

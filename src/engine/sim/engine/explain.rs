@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::{Engine, NodeCard, Setup};
 use crate::base::{EventId, NodeId};
 use crate::sim::context::Command;
-use crate::sim::{EventKind, Rule, Tape, Word};
+use crate::sim::{EventKind, Published, Rule, Tape, Word};
 
 /// One call of a node's handler.
 #[derive(Clone, Debug)]
@@ -19,6 +19,8 @@ pub struct HandlerRecord {
     pub sender: Option<NodeId>,
     /// The branches taken, in order.
     pub rules: Vec<Rule>,
+    /// The values that the handler published.
+    pub published: Vec<Published>,
     /// The names of the timers that the handler set.
     pub timers: Vec<Word>,
     /// Whether the node crashed before it had executed all the handler's commands.
@@ -88,6 +90,7 @@ impl Engine {
             events,
             sender,
             rules,
+            published: self.scratch.published.iter().map(|it| it.1.clone()).collect(),
             timers,
             is_cut_short,
             memory,

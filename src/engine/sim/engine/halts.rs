@@ -23,6 +23,12 @@ impl Engine {
         self.state.monitored
     }
 
+    /// Returns the monitor's [memory](Observed::memory), if it is a `T`.
+    #[doc(hidden)]
+    pub fn monitor_memory<T: 'static>(&self) -> Option<&T> {
+        self.state.monitor_memory.as_ref()?.downcast_ref()
+    }
+
     /// Checks the scene's global invariants after `node` has run a handler or crashed, and halts the run if
     /// the checker (monitor) says so.
     #[inline]
@@ -65,14 +71,20 @@ impl Engine {
     #[inline(never)]
     fn ask_monitor(&mut self, node: Option<NodeId>) -> Option<Halt> {
         let monitor = self.setup.script.monitor.as_ref().filter(|_| self.state.halt.is_none())?;
-        let mut run = self.observed(node);
+        let memory = self.state.monitor_memory.take();
+        let mut run = Observed { memory, ..self.observed(node) };
         let halt = monitor.0.check(&mut run);
-        let Observed { spent, acts, is_finished, .. } = run;
+        let Observed { spent, memory, cues, acts, is_finished, .. } = run;
+        self.state.monitor_memory = memory;
+        self.scratch.published.clear();
         // The final check can be repeated any number of times, so it must not change the state.
         if node.is_some() {
             self.state.monitored = spent;
             if is_finished {
                 self.state.horizon = self.state.now;
+            }
+            for (node, order) in &cues {
+                self.cue(*node, order);
             }
             for act in acts.iter().filter(|_| halt.is_none()) {
                 // Ignore errors: the monitor may try to heal a link that the user has already healed.
@@ -87,6 +99,9 @@ impl Engine {
             node,
             events: self.trace.len(),
             spent: self.state.monitored,
+            memory: None,
+            published: &self.scratch.published,
+            cues: Vec::new(),
             trace: &self.trace,
             actions: self.tape.actions().get(..self.state.actions).unwrap_or_default(),
             acts: Vec::new(),

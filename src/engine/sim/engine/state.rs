@@ -83,6 +83,8 @@ pub(crate) struct State {
     /// The state of the scene's monitor (invariant checker), which the engine passes from each check to the
     /// next without interpreting it.
     pub(crate) monitored: u64,
+    /// Like `monitored`, for a monitor that needs more than a counter.
+    pub(crate) monitor_memory: Option<crate::sim::Published>,
     /// The event at which the invariant checker (monitor) halted the run, and the reason. `None` if it has
     /// not.
     pub(crate) halt: Option<(EventId, Arc<Halt>)>,
@@ -123,6 +125,7 @@ impl State {
             transport: None,
             tag_bytes: 0,
             monitored: 0,
+            monitor_memory: None,
             halt: None,
             ended: None,
         }
