@@ -80,7 +80,7 @@ then("the answers to a shared diagram are saved as one diagram", { hash: "#draw"
   assert.equal((await figures(recipient.page)).length, 1);
 });
 
-pageTest("answers from two tabs end up in one diagram, which either tab goes on editing", { ...LAPTOP, fresh: true }, async ({ page, another }) => {
+pageTest("answers from two tabs end up in one diagram, which either tab goes on editing", { ...LAPTOP, isolated: true }, async ({ page, another }) => {
   await run(page);
   const other = await another({ hash: "#draw" });
   await button(other, "Run").click();

@@ -50,9 +50,9 @@ const isFresh = (options) => options.fresh || options.file || options.origin;
 /**
  * Registers a test of the built page.
  *
- * Options are those of `openPage`; `expectProblems: true` for a test that looks at `open.problems` itself; and `fresh: true`
- * for a profile of its own, in a browser with its default settings. Otherwise a test gets the tab of the one before, as
- * `reuse.mjs` has cleaned it.
+ * Options are those of `openPage`; `expectProblems: true` for a test that looks at `open.problems` itself; `isolated: true`
+ * for a profile of its own, in which each tab has its own process; and `fresh: true` for the same at a higher cost, in a browser
+ * with its default settings. Otherwise a test gets the tab of the one before, as `reuse.mjs` has cleaned it.
  */
 export function pageTest(name, ...rest) {
   const [options, body] = rest.length === 2 ? rest : [{}, rest[0]];
@@ -102,7 +102,7 @@ export function journey(title, options = {}) {
 
 async function load(options) {
   await endJourney();
-  return (isFresh(options) ? openPage : reusePage)(options);
+  return (isFresh(options) || options.isolated ? openPage : reusePage)(options);
 }
 
 /** Applies a step's `where` to a page that is already open. */
@@ -325,9 +325,13 @@ export async function expectAccessible(page, { include, exclude } = {}) {
   const violations = await page.evaluate(
     async ({ tags, include, exclude }) => {
       const where = { include: include ? [include] : [["html"]], exclude: exclude ? [exclude] : [] };
-      const found = await globalThis.axe.run(where, { runOnly: { type: "tag", values: tags }, resultTypes: ["violations"] });
+      // Preloading serves only an experimental rule and one on audio. Only a violation needs its element's selector.
+      const scan = (selectors) => globalThis.axe.run(where, { runOnly: { type: "tag", values: tags }, resultTypes: ["violations"], preload: false, selectors });
+      const first = await scan(false);
+      const again = first.violations.length > 0 ? await scan(true) : first;
+      const found = again.violations.length > 0 ? again : first;
       return found.violations.flatMap((rule) =>
-        rule.nodes.map((node) => `${rule.id}: ${rule.help}: ${node.target.join(" ")}: ${node.failureSummary}`),
+        rule.nodes.map((node) => `${rule.id}: ${rule.help}: ${node.target?.join(" ")}: ${node.failureSummary}`),
       );
     },
     { tags: WCAG_22_AA, include, exclude },
@@ -385,14 +389,18 @@ function theServer() {
 }
 
 /**
- * The tabs of a profile share a process, and V8 optimises only the hottest WebAssembly: a page lives too briefly to repay more.
+ * V8 optimises only the hottest WebAssembly, because a page lives too briefly to repay more.
  * Maglev stays on, because the loader's checksum loop is about three times as slow without it.
  * V8 ignores all flags behind one that it does not know, so they are in the order of their gain.
  */
-export const THRIFTY = ["--process-per-site", "--js-flags=--wasm-tiering-budget=400000000 --no-opt --no-wasm-inlining --single-threaded-gc"];
+const V8_FLAGS = "--js-flags=--wasm-tiering-budget=400000000 --no-opt --no-wasm-inlining --single-threaded-gc";
 
-function theBrowser({ fresh }) {
-  return fresh ? (browsers.plain ??= launch()) : (browsers.thrifty ??= launch(THRIFTY));
+/** The flags of a browser in which the tabs of a profile share a process, and with it their compiled WebAssembly. */
+export const THRIFTY = ["--process-per-site", V8_FLAGS];
+
+function theBrowser({ fresh, isolated }) {
+  if (fresh) return (browsers.plain ??= launch());
+  return isolated ? (browsers.isolating ??= launch([V8_FLAGS])) : (browsers.thrifty ??= launch(THRIFTY));
 }
 
 after(async () => {

@@ -116,6 +116,11 @@ const LEFTOVERS = [
   }],
   ["options", "tab", () => {}, { guided: false, before: leave, permissions: ["clipboard-read"], forcedColors: "active", reducedMotion: "no-preference" }],
   ["a second tab", "tab", async ({ another }) => (await another(PROBE)).evaluate(store)],
+  ["a second tab that is closed", "profile", async ({ another }) => {
+    const second = await another(PROBE);
+    await second.evaluate(store);
+    await second.close();
+  }],
   ["a profile's route", "profile", ({ context }) => context.route("**", (route) => route.fulfill({ body: "left" }))],
   ["a tab's route", "profile", ({ page }) => page.route("**", (route) => route.fulfill({ body: "left" }))],
   ["a tab's script", "profile", ({ page }) => page.addInitScript(leave)],
@@ -143,8 +148,8 @@ async function expectNoTraces(open) {
 
 const shares = (one, other) => (one.page === other.page ? "tab" : one.context === other.context ? "profile" : "nothing");
 
-/** Leftovers that `reuse.mjs` detects in the same way as a tab's route or a profile's script. */
-const REPEATED = ["a tab's script", "a binding", "a permission", "no network"];
+/** Leftovers that `reuse.mjs` detects in the same way as a route, a pressed button or a profile's script. */
+const REPEATED = ["a tab's script", "a pressed key", "a debugger's session", "a binding", "a permission", "a clock", "no network"];
 
 for (const [what, shared, litter, options] of LEFTOVERS.filter(([what]) => EXTENDED || !REPEATED.includes(what))) {
   test(`a test that leaves ${what} shares ${shared === "nothing" ? "" : "its "}${shared} with the next, which finds no trace`, async () => {

@@ -77,7 +77,7 @@ then("a step number from an earlier release redirects to the step's id", { hash:
 });
 
 // A reused tab has a mouse pointer, which would leave a term again after each tap.
-const thenOnPhone = journey("learning aids on a phone", at("#thruster/summary", { ...PHONE, fresh: true }));
+const thenOnPhone = journey("learning aids on a phone", at("#thruster/summary", { ...PHONE, isolated: true }));
 
 thenOnPhone("on a phone a tap explains a term inside the window", async ({ page }) => {
   await page.getByText("Assumptions and sources").tap();

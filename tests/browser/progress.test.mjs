@@ -79,7 +79,7 @@ then("a practice problem whose answer was shown does not count after a reload", 
   await page.getByText(/^You have seen the answer to this problem/).waitFor();
 });
 
-pageTest("a wrong answer in a second tab leaves a completed question completed", { guided: true, fresh: true, hash: "#stopwatch/ping" }, async ({ page, another }) => {
+pageTest("a wrong answer in a second tab leaves a completed question completed", { guided: true, isolated: true, hash: "#stopwatch/ping" }, async ({ page, another }) => {
   const other = await another({ hash: "#stopwatch/ping" });
   await other.getByText("Your first answer will be recorded").waitFor();
   await page.locator("button.answer", { hasText: "970" }).click();
@@ -103,7 +103,7 @@ async function solveLamport(page, seed) {
   await page.locator(".problem.is-right").waitFor();
 }
 
-pageTest("a solved practice problem reopens with its verdict, also in another tab", { fresh: true, hash: "#practice/lamport/23/small", waitFor: ".problem" }, async ({ page, another }) => {
+pageTest("a solved practice problem reopens with its verdict, also in another tab", { hash: "#practice/lamport/23/small", waitFor: ".problem" }, async ({ page, another }) => {
   await solveLamport(page, 23);
   await page.reload();
   for (const tab of [page, await another({ hash: "#practice/lamport/23/small", waitFor: ".problem" })]) {

@@ -71,8 +71,13 @@ export class ReusedProfile {
   #watch(page) {
     spy(page, (name) => KEEP_TAB.test(name) || this.#spent.add("tab"));
     for (const device of [page.mouse, page.keyboard]) spy(device, (name) => name === "down" && this.#spent.add("tab"));
-    // A tab that is closed may still be storing its session.
-    page.on("close", () => this.#spent.add("profile"));
+    // A tab that is closed may still be storing its session, unless it has left the page first.
+    const close = page.close;
+    page.close = async () => {
+      if (page !== this.#tab?.page && page.url() !== this.#blank) await page.goto(this.#blank).catch(() => {});
+      await close();
+    };
+    page.on("close", () => (page === this.#tab?.page || page.url() !== this.#blank) && this.#spent.add("profile"));
     page.on("framenavigated", (frame) => {
       const url = new URL(frame.url() || "about:blank");
       if (url.protocol !== "about:" && url.origin !== new URL(this.#blank).origin) this.#spent.add("profile");
@@ -124,7 +129,7 @@ export class ReusedProfile {
  *
  * @param {string[]} addresses
  */
-async function hold(addresses) {
+export async function hold(addresses) {
   const held = (globalThis.held ??= {});
   for (const address of addresses) held[address] ??= await WebAssembly.compileStreaming(fetch(address));
 }

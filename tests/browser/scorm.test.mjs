@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, afterEach, test } from "node:test";
@@ -11,6 +11,7 @@ import { code } from "./editor.mjs";
 import { EXTENDED } from "./extended.mjs";
 import { answer, restore } from "./hand-in.mjs";
 import { ALL, DIST, THRIFTY, saveData } from "./harness.mjs";
+import { hold } from "./reuse.mjs";
 import { MOUNT, launch, serve } from "./serve.mjs";
 import { eventually, skipBeats, switchOf, until } from "./words.mjs";
 
@@ -24,8 +25,8 @@ const STARTERS = readFileSync(source("../../src/app/logic/hand_in/format/scorm_p
 /** Decodes a platform's record to the text of a hand-in. */
 const unpacked = ({ suspend_data }) => String(inflateRawSync(Buffer.from(suspend_data.split("~")[1], "base64url"), { dictionary: STARTERS }));
 
-/** Copies the site as a package has it, without the lessons' pages. */
-const copySite = (to) => cpSync(DIST, to, { recursive: true, filter: (path) => path !== join(DIST, "learn") });
+/** Copies the site as a package has it, without the lessons' pages and the compressed copies. */
+const copySite = (to) => cpSync(DIST, to, { recursive: true, filter: (path) => path !== join(DIST, "learn") && !/\.(br|gz)$/.test(path) });
 
 const folder = mkdtempSync(join(tmpdir(), "lightcone-scorm-"));
 copySite(folder);
@@ -45,16 +46,33 @@ function homework(name, list = "homework.md") {
 }
 
 const [WEEK_1, WEEK_2, FAULTY] = [homework("week-1"), homework("week-2"), homework("faulty", "homework.md\nabsent.md")];
-const [server, browser] = await Promise.all([serve(folder), launch(THRIFTY)]);
+const browser = await launch(THRIFTY);
+const servers = [];
 after(async () => {
   await browser.close();
-  await server.close();
+  await Promise.all(servers.map((server) => server.close()));
   rmSync(folder, { recursive: true });
 });
 
-afterEach(() => Promise.all(browser.contexts().map((profile) => profile.close())));
+const newContext = () => browser.newContext({ reducedMotion: "reduce" });
+const shared = await newContext();
 
-const newProfile = () => browser.newContext({ reducedMotion: "reduce" });
+/**
+ * Returns what stands for a learner's browser: the site on a port of its own, whose storage is therefore empty. Unlike
+ * contexts, ports share a process, so the WebAssembly is compiled only once.
+ */
+async function newProfile(context = shared) {
+  const server = await serve(folder);
+  servers.push(server);
+  return { origin: server.origin, newPage: () => context.newPage() };
+}
+
+/** A tab that keeps the shared process and its compiled modules alive. */
+const holder = await shared.newPage();
+await holder.goto(`${(await newProfile()).origin}${MOUNT}platform.html`);
+await holder.evaluate(hold, readdirSync(DIST).filter((name) => /^(lightcone|chunk|judge)-.*\.wasm$/.test(name)));
+
+afterEach(() => Promise.all([...shared.pages(), ...browser.contexts()].filter((it) => it !== holder && it !== shared).map((it) => it.close())));
 
 /** Launches the package for a learner, from the platform's record of an earlier session. */
 async function attend(profile, id, record = { core: {} }, launchPage = LAUNCH) {
@@ -63,10 +81,10 @@ async function attend(profile, id, record = { core: {} }, launchPage = LAUNCH) {
   await page.addInitScript(saveData);
   const problems = [];
   page.on("request", (request) => {
-    if (request.method() !== "GET" || !request.url().startsWith(server.origin)) problems.push(request.url());
+    if (request.method() !== "GET" || !request.url().startsWith(`${profile.origin}/`)) problems.push(request.url());
   });
   page.on("pageerror", (error) => problems.push(String(error)));
-  await page.goto(`${server.origin}${MOUNT}platform.html`);
+  await page.goto(`${profile.origin}${MOUNT}platform.html`);
   await page.addScriptTag({ content: readFileSync(source("node_modules/scorm-again/dist/scorm12.js"), "utf8") });
   await page.evaluate(([id, { core, suspend_data, objectives }, launch]) => {
     const api = (globalThis.API = new globalThis.Scorm12API({ autocommit: false, logLevel: 5 }));
@@ -204,7 +222,7 @@ test("a weighted grade is reported, and code that does not fit is announced befo
   await eventually.deepEqual(second.notices, ["elsewhere"]);
 });
 
-// `tests/system/hand_in.rs` checks that the whole course fits, and the test of newly added lessons resumes it.
+// `tests/system/hand_in.rs` checks that the whole course fits, and `tests/released/hand_ins.rs` resumes it.
 if (EXTENDED) test("the whole course is completed, and resumed from 4,096 characters", async (t) => {
   const first = await attend(await newProfile(), "ada");
   await first.course.locator("a.topic[href='#thruster']").click();
@@ -236,7 +254,8 @@ test("a lesson that was finished in an earlier edition stays completed when it i
   assert.deepEqual(Object.values(objectives).map(({ status }) => status), ["completed", "completed"]);
 });
 
-test("newly added lessons do not reduce full marks or undo completion, even after one is started", async () => {
+// `tests/system/hand_in/editions.rs` checks which lessons count.
+if (EXTENDED) test("newly added lessons do not reduce full marks or undo completion, even after one is started", async () => {
   const released = readFileSync(source("../released/data/9f2a4489/whole-course.suspend-data.txt"), "utf8").trim();
   const work = String(inflateRawSync(Buffer.from(released, "base64url"))).replace("which-first+ answer 3", "which-first! answer 1");
   const session = await attend(await newProfile(), "ada", { core: {}, suspend_data: deflateRawSync(work, { level: 9 }).toString("base64url") });
@@ -260,7 +279,8 @@ async function answered(profile, words, record = AT_QUESTION) {
   return session.leave();
 }
 
-test("a first answer stays in the record when the learner corrects it in another browser", async () => {
+// `tests/system/hand_in/first_answers.rs` checks the merging of first answers.
+if (EXTENDED) test("a first answer stays in the record when the learner corrects it in another browser", async () => {
   const wrong = await answered(await newProfile(), "Not at all");
   const right = await answered(await newProfile(), "Quite so", { ...AT_QUESTION, suspend_data: wrong.suspend_data });
   assert.deepEqual(result(right), ["completed", "100"]);
@@ -339,7 +359,7 @@ test("a record without an attempt id resumes fully, and local work without one i
 
   const profile = await newProfile();
   const page = await profile.newPage();
-  await page.goto(`${server.origin}${MOUNT}platform.html`);
+  await page.goto(`${profile.origin}${MOUNT}platform.html`);
   await page.evaluate(() => {
     localStorage.setItem("lightcone-lms/ada/progress-homework", ">ready+");
     localStorage.setItem("lightcone-lms/ada/evidence-homework/ready", "answer 1");
@@ -370,8 +390,9 @@ test("an unreadable record is not overwritten, and a lesson that fails to load i
 });
 
 if (ALL) test("without a platform the course opens, and says that nothing is reported", async () => {
-  const page = await (await newProfile()).newPage();
-  await page.goto(`${server.origin}${MOUNT}${LAUNCH}`);
+  const profile = await newProfile();
+  const page = await profile.newPage();
+  await page.goto(`${profile.origin}${MOUNT}${LAUNCH}`);
   await page.getByText(/^No learning platform was found/).waitFor();
   await page.frameLocator("iframe").getByRole("heading", { name: "The course" }).waitFor({ timeout: LONG });
 });
@@ -381,10 +402,12 @@ if (ALL) test("without a platform the course opens, and says that nothing is rep
  * not the request arrives, and reports success without a network. With `isBeacon`, it also does so if the server is down.
  */
 async function onMoodle() {
-  const page = await (await newProfile()).newPage();
+  // The clock and the network's state belong to a context.
+  const profile = await newProfile(await newContext());
+  const page = await profile.newPage();
   await page.route("**/index.html", (route) => route.fulfill({ contentType: "text/html", body: "" }));
   await page.clock.install();
-  await page.goto(`${server.origin}${MOUNT}platform.html`);
+  await page.goto(`${profile.origin}${MOUNT}platform.html`);
   await page.evaluate((launch) => {
     const [values, sent] = [{}, {}];
     const moodle = (globalThis.moodle = { stored: {}, requests: [], isDown: false, isBeacon: false });
