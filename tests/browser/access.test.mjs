@@ -133,7 +133,7 @@ for (const [half, colorScheme] of firstUnlessExtended(["light", "dark"]).entries
   });
 }
 
-then("axe finds nothing on a narrow page, tab by tab", { alone: true, viewport: NARROW, colorScheme: "light" }, async (open) => {
+if (EXTENDED) then("axe finds nothing on a narrow page, tab by tab", { alone: true, viewport: NARROW, colorScheme: "light" }, async (open) => {
   for (const name of ["Switches", "Setup", "Lesson"]) {
     await open.page.getByRole("tab", { name }).click();
     await open.expectAccessible(EXTENDED || name === "Switches" ? {} : { include: "[role=tabpanel]" });

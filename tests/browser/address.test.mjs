@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { code } from "./editor.mjs";
+import { EXTENDED } from "./extended.mjs";
 import { BLANK, journey, pageTest } from "./harness.mjs";
 import { chooseScene, galleryButton, nodeAction, shownScene, tools } from "./lab.mjs";
 import { eventually, fromExercises, fromHeaderMenu, section, share, switchOf, toLab } from "./words.mjs";
@@ -161,7 +162,8 @@ pageTest("an embedded puzzle continues in the Lab in a new tab", { guided: true,
   await lab.close();
 });
 
-pageTest("a protocol's run survives a reload, Back and a shared link", { guided: true, calm: true, hash: "#home/crdt" }, async ({ page, another }) => {
+// The next test has Back and a reload, and `present.test.mjs` a shared link.
+if (EXTENDED) pageTest("a protocol's run survives a reload, Back and a shared link", { guided: true, calm: true, hash: "#home/crdt" }, async ({ page, another }) => {
   const title = (tab, name) => tab.getByRole("heading", { level: 1, name }).waitFor();
   await switchOf(page, "The network is reliable").click();
   await nodeAction(page, "Bo", /^Add/);

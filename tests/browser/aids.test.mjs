@@ -1,4 +1,5 @@
 // Tests that dragging a timeout indicator (`fuse`) updates the outcome, in comparison runs and on plain lanes.
+import { EXTENDED } from "./extended.mjs";
 import { BLANK, firstUnlessAll, pageTest } from "./harness.mjs";
 import { eventually } from "./waiting.mjs";
 
@@ -46,7 +47,7 @@ for (const [width, height] of firstUnlessAll([[390, 844], [1440, 900]])) {
     await expectAccessible({ include: ".guided-stage" });
   });
 
-  pageTest(`dragging a timeout below the round-trip time on plain lanes causes a second burn, at ${width} px`, { ...options, ...BLANK }, async ({ context, another }) => {
+  if (EXTENDED) pageTest(`dragging a timeout below the round-trip time on plain lanes causes a second burn, at ${width} px`, { ...options, ...BLANK }, async ({ context, another }) => {
     await context.route(/lessons\/thruster\.md/, (route) => route.fulfill({ body: LANES }));
     const page = await another({ hash: "#thruster/look" });
     const text = () => page.locator(".stage-outcomes > p").textContent();

@@ -78,16 +78,16 @@ pageTest("a screen requests all its modules before the main module arrives, and 
   }
 });
 
-for (const [hash, shown, limit = LIMITS[hash]] of [
+// The build checks every route's files against the same limits.
+for (const [hash, shown, limit = LIMITS[hash]] of firstUnlessExtended([
   ["#play", "main .play-world"],
   ["#draw", ".sketch .event"],
   ["#step", ".game-target"],
   ["#thruster", ".answer"],
   ["#lab", ".is-debris", LIMITS["#home/debris"]],
-  ...(EXTENDED ? [["#home/debris", ".is-debris"]] : []),
-  // The protocols share their chunks.
-  ...firstUnlessExtended(PROTOCOLS).map((hash) => [hash, RUN, LIMITS["#home/PROTOCOL"]]),
-]) {
+  ["#home/debris", ".is-debris"],
+  ...PROTOCOLS.map((hash) => [hash, RUN, LIMITS["#home/PROTOCOL"]]),
+])) {
   pageTest(`the files that the browser requests for ${hash} are within its download size limit`, VISITOR, async ({ context, another, note }) => {
     const files = new Set();
     const record = (request) => files.add(new URL(request.url()).pathname.slice(MOUNT.length) || "index.html");
@@ -103,7 +103,8 @@ for (const [hash, shown, limit = LIMITS[hash]] of [
   });
 }
 
-pageTest("an exercise opens when its failed chunk has been retried", { ...VISITOR, expectProblems: true }, async ({ context, another }) => {
+// The small size retries the chunks of the lessons, the panels and the Lab.
+if (EXTENDED) pageTest("an exercise opens when its failed chunk has been retried", { ...VISITOR, expectProblems: true }, async ({ context, another }) => {
   await context.route(/\/chunk-extras-\w+\.wasm/, (route) => route.fulfill({ status: 503, body: "no" }));
   const page = await another({ hash: "#course" });
   await page.locator('.course-extras a[href="#write=causal"]').click();
@@ -113,7 +114,8 @@ pageTest("an exercise opens when its failed chunk has been retried", { ...VISITO
   await page.locator("#write .write").waitFor();
 });
 
-pageTest("remaining modules are prefetched when idle, so other screens open without further module downloads", { guided: true, prefetches: true }, async ({ context, page }) => {
+// `network.test.mjs` opens every screen after the prefetch.
+if (EXTENDED) pageTest("remaining modules are prefetched when idle, so other screens open without further module downloads", { guided: true, prefetches: true }, async ({ context, page }) => {
   const loaded = () => page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name.split("/").at(-1)));
   const rest = FILES.filter((name) => /^(chunk|judge)-/.test(name));
   await eventually.deepEqual(() => loaded().then((names) => rest.filter((name) => !names.includes(name))), []);
@@ -230,17 +232,17 @@ async function chooseView(page, name) {
   await page.getByRole("menuitemradio", { name }).click();
 }
 
-for (const [way, pattern, what, act, shown] of [
+for (const [way, pattern, what, act, shown] of firstUnlessExtended([
   ["a lesson's address", ONLY_LESSONS, "the lessons", (page) => goTo(page, "#herd"), ".guided .answer"],
+  ["the rule panel", ONLY_PANELS, "this view", (page) => button(page, "Rule").click(), ".rule-code"],
   ["a lesson's address in the Lab", ONLY_LESSONS, "the lessons", (page) => goTo(page, "#herd/1/lab"), ".scene[data-id=herd]"],
   ["the gallery's list", ONLY_LESSONS, "the lessons", (page) => chooseScene(page, "herd"), ".scene[data-id=herd]"],
   ["the button to the lesson", ONLY_LESSONS, "the lessons", toLessonView, ".guided #step-heading"],
   ["the palette", ONLY_LESSONS, "the lessons", (page) => page.keyboard.press("Control+k"), "#palette[open] input"],
   ["an instrument", ONLY_PANELS, "this view", (page) => chooseView(page, "Lesson picture"), ".instrument-twin td"],
   ["the inspector", ONLY_PANELS, "this view", (page) => page.keyboard.press("i"), ".inspector-body"],
-  ["the rule panel", ONLY_PANELS, "this view", (page) => button(page, "Rule").click(), ".rule-code"],
   ["an address with the rule panel", ONLY_PANELS, "this view", (page) => goTo(page, "#home/raft/rule"), ".rule-code"],
-]) {
+], 2)) {
   pageTest(`from a protocol, ${way} waits for its code, and a failed download can be retried`, THRIFTY, async ({ context, another }) => {
     const page = await another({ hash: "#home/raft", waitFor: RUN });
     await withRetry(context, page, pattern, what, () => act(page));

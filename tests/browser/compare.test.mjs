@@ -133,7 +133,7 @@ pageTest("two events are held together, by keys and by hand, with the chain that
   await eventually.match(() => status(page), /could have caused .*steps? connects them|are concurrent/);
   await settled(page);
   await eventually.match(() => inspector(page).innerText(), /Compared with/);
-  await expectAccessible({ include: ".inspector" });
+  if (EXTENDED) await expectAccessible({ include: ".inspector" });
   await button(inspector(page), "Clear comparison").click();
   await settled(page);
   await eventually.doesNotMatch(() => inspector(page).innerText(), /Compared with/);
@@ -173,7 +173,7 @@ pageTest("a lane is dragged by its name, moved by keys, and hidden by its menu",
   await page.keyboard.press("l");
   const menu = page.getByRole("menu", { name: /^Lane of / });
   await menu.waitFor();
-  await expectAccessible({ include: "[role=menu]" });
+  if (EXTENDED) await expectAccessible({ include: "[role=menu]" });
   await menu.getByRole("menuitem", { name: "Hide this lane" }).click();
   await eventually.match(() => status(page), /is hidden\./);
   await page.keyboard.press("t");

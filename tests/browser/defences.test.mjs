@@ -61,7 +61,7 @@ pageTest("a slow reload keeps a change that several updates of the address have 
   for (const name of names) await eventually.equal(() => switchOf(page, name).isChecked(), false, name);
 });
 
-pageTest("three rows fit a phone, and a remedy links to the page that teaches it", PHONE, async ({ page, expectAccessible }) => {
+if (EXTENDED) pageTest("three rows fit a phone, and a remedy links to the page that teaches it", PHONE, async ({ page, expectAccessible }) => {
   for (const name of ["The network is reliable", "Topology doesn't change", "Transport cost is zero"]) {
     await switchOf(page, name).tap();
     const box = await row(page, name).boundingBox();

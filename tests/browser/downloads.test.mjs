@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { code } from "./editor.mjs";
-import { firstUnlessExtended } from "./extended.mjs";
+import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
 import { BLANK, DIST, follow, journey, pageTest } from "./harness.mjs";
 import { openSource } from "./sketch.mjs";
 import { button, eventually, started } from "./words.mjs";
@@ -63,7 +63,8 @@ pageTest("a requested protocol waits for a retry, and the open one stays usable"
   assert.deepEqual([hashOf(page).split("/v2:")[0], await card(page).count()], ["#home/paxos", 0]);
 });
 
-pageTest("after a deployment, the requested protocol opens", VISITOR, async ({ context, another }) => {
+// `chunks.test.mjs` checks a deployment with a missing chunk.
+if (EXTENDED) pageTest("after a deployment, the requested protocol opens", VISITOR, async ({ context, another }) => {
   await context.route(JUDGE, (route) => route.fulfill({ status: 404, body: "no" }));
   const page = await another({ hash: "#home/raft", waitFor: RUN });
   const newer = readFileSync(join(DIST, "index.html"), "utf8").replace(/(lightcone-build" content=")\w+/, "$1new");
@@ -137,7 +138,8 @@ then("a damaged packer is downloaded again, and then reported", { alone: true },
   assert.equal(requests.length, 2);
 });
 
-pageTest("a link that holds a program keeps its address until the interpreter arrives", VISITOR, async ({ context, another }) => {
+// The small size waits for the interpreter at a protocol's address.
+if (EXTENDED) pageTest("a link that holds a program keeps its address until the interpreter arrives", VISITOR, async ({ context, another }) => {
   const first = await another({ hash: "#sandbox" });
   await code(first).fill(`// Linked\n${await code(first).text()}`);
   await button(first, "Share").click();

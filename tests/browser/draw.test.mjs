@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { code } from "./editor.mjs";
-import { EXTENDED } from "./extended.mjs";
+import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
 import { ALL, journey, pageTest } from "./harness.mjs";
 import { choose, finger, grid, mouse, openSource, source } from "./sketch.mjs";
 import { button, copied, dialog, eventually, until } from "./words.mjs";
@@ -31,7 +31,7 @@ async function type(page, text) {
 
 const then = journey("drawing", { ...DRAW, permissions: ["clipboard-read", "clipboard-write"] });
 
-for (const [device, register, options] of [[finger, pageTest, PHONE], [mouse, then, {}]]) {
+for (const [device, register, options] of firstUnlessExtended([[finger, pageTest, PHONE], [mouse, then, {}]])) {
   register(`a ${device.name} can draw, move, rename and delete, and timestamps update during a drag`, options, async ({ page, expectAccessible }) => {
     const [at, { tap, drag }] = [await clear(page), await device(page)];
     const message = ["a on P, 1 0 0", "Message from a to b"];

@@ -18,7 +18,7 @@ then("a dot offers a crash and a clock change, and a repair is listed only while
   const dot = await dotOf(page, "Coordinator", "first");
   await page.mouse.click(...dot);
   await item(page, "Set clock…").waitFor();
-  await expectAccessible({ include: "[role=menu]" });
+  if (EXTENDED) await expectAccessible({ include: "[role=menu]" });
   await item(page, "Crash here").click();
   await eventually.match(() => sentence(page), /You crashed Coordinator at /);
   await button(page, "Node actions").click();

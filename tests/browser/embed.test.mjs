@@ -46,6 +46,8 @@ const MORE_SCREENS = [
 
 /** The layouts that are tested in a wide frame even at the small size. */
 const WIDE_SAMPLE = ["thruster/retry", "sandbox"];
+/** Returns whether this size tests a layout. The small size has the first layout of each screen. */
+const isTested = ([, screen], nth) => EXTENDED || SCREENS.findIndex((it) => it[1] === screen) === nth;
 
 const RELEASED = ["models", "chain", "crdts", "constellation"].map((id) => `d223fa9d/${id}`);
 
@@ -236,7 +238,7 @@ hostTest("in an embedded figure a click selects, a swipe scrolls, and a sideways
   assert.equal(await scrolled(host), 200);
 });
 
-for (const [address, screen, main] of ALL ? [...SCREENS, ...MORE_SCREENS] : SCREENS) {
+for (const [address, screen, main] of ALL ? [...SCREENS, ...MORE_SCREENS] : SCREENS.filter(isTested)) {
   hostTest(`${address} fits a short frame, reports a stable height, and lets a swipe scroll the host`, async (host) => {
     await scroll(host, 0);
     await open(host, address);

@@ -67,10 +67,9 @@ async function read(page, svg) {
 const words = (texts) => texts.map((text) => text.replace(/ at \S+ \S+$/, "")).sort();
 
 /** Exports the SVG file, and fails unless the PNG file shows the same. */
-async function expectSame(page, what, { checksPng = true } = {}) {
+async function expectSame(page, what) {
   const svg = await read(page, (await exported(page, "Diagram as SVG")).toString());
   assert.ok(svg.texts.length > 5, `${what}: ${svg.texts.length} texts`);
-  if (!checksPng) return svg;
   const png = await exported(page, "Diagram as PNG");
   const poster = await page.evaluate(() => globalThis.poster);
   assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [poster.width, poster.height]);
@@ -111,12 +110,14 @@ for (const colorScheme of firstUnlessAll(["dark", "light"])) {
     await arrange(page, "Collapse idle periods", "Vertical time axis");
     const down = await expectSame(page, "folded, with time running down");
     assert.notDeepEqual(down.texts, whole.texts);
-    await arrange(page, "Collapse idle periods", "Vertical time axis", "Group by name", "Merge local events");
-    const grouped = await expectSame(page, "lanes in groups", { checksPng: EXTENDED });
-    assert.notDeepEqual(grouped.texts, whole.texts);
-    await page.getByRole("combobox", { name: "View as" }).selectOption({ index: 1 });
-    const seen = await expectSame(page, "as a node saw it", { checksPng: EXTENDED });
-    assert.notDeepEqual(seen.texts, grouped.texts);
+    if (EXTENDED) {
+      await arrange(page, "Collapse idle periods", "Vertical time axis", "Group by name", "Merge local events");
+      const grouped = await expectSame(page, "lanes in groups");
+      assert.notDeepEqual(grouped.texts, whole.texts);
+      await page.getByRole("combobox", { name: "View as" }).selectOption({ index: 1 });
+      const seen = await expectSame(page, "as a node saw it");
+      assert.notDeepEqual(seen.texts, grouped.texts);
+    }
   });
 }
 

@@ -126,7 +126,8 @@ const TWO_SCENES = readFileSync(new URL("../system/course/two-scenes.md", import
 const HOST = `<!doctype html><link rel="icon" href="data:,"><main>Week 3</main>
 <script>addEventListener("message", ({ data }) => (globalThis.told = data.lightcone));</script>`;
 
-pageTest("a step that runs a different scene still belongs to its own lesson", visitor({ html: HOST }), async ({ page: host, context, another }) => {
+// `tests/system/course.rs` plays and restores this lesson.
+if (EXTENDED) pageTest("a step that runs a different scene still belongs to its own lesson", visitor({ html: HOST }), async ({ page: host, context, another }) => {
   await context.route(/lessons\/thruster\.md/, (route) => route.fulfill({ body: TWO_SCENES }));
   const page = await another({ hash: "#thruster/1" });
   const question = page.getByRole("heading", { name: "Does Bob read the letter?" });

@@ -361,7 +361,8 @@ for (const [width, height] of firstUnlessAll(Object.entries(WIDTHS))) {
   });
 }
 
-pageTest("once the page has rested, it has every lesson's text and opens lessons without fetching one", { ...OPENING, prefetches: true }, async ({ page, context }) => {
+// `network.test.mjs` opens lessons after the prefetch, with the server gone.
+if (EXTENDED) pageTest("once the page has rested, it has every lesson's text and opens lessons without fetching one", { ...OPENING, prefetches: true }, async ({ page, context }) => {
   const fetched = () => page.evaluate(() => performance.getEntriesByType("resource").map((it) => new URL(it.name).pathname));
   const files = readdirSync(new URL("../../www/lessons", import.meta.url));
   const missing = (paths) => files.filter((name) => !paths.some((path) => path.endsWith(`/lessons/${name}`)));

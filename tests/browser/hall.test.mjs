@@ -127,7 +127,7 @@ for (const [name, address] of [["an embedded frame", "?embed#thruster"], ["the S
     assert.equal(await frame.evaluate(() => innerHeight), 450);
     // Both frames have the same size, and the launch page also has to fit the Course link.
     for (const lesson of firstUnlessExtended(LESSONS)) {
-      for (const [place, { id, answers, rows }] of (isScorm ? steps(lesson) : firstUnlessExtended(steps(lesson))).entries()) {
+      for (const [place, { id, answers, rows }] of firstUnlessExtended(steps(lesson), isScorm ? 3 : 1).entries()) {
         const at = `${lesson}/${id}`;
         const isWhole = async () => {
           await eventually.deepEqual(() => outOfSight(frame, ".step-ways > button, #step-heading, .answer, .tally dd, .stage-caption:not(.is-repeated), .hand button"), [], at);

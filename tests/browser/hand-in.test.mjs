@@ -91,7 +91,8 @@ pageTest("answers, goals and code are saved, graded, and merged with the work in
   await other.close();
 });
 
-pageTest("a dropped hand-in is restored after one question, replaces starter code, and leads on", at("#home"), async ({ page, expectAccessible }) => {
+// The first test restores from the dialog, and `tests/system/hand_in/backup.rs` checks the starter code.
+if (EXTENDED) pageTest("a dropped hand-in is restored after one question, replaces starter code, and leads on", at("#home"), async ({ page, expectAccessible }) => {
   const solution = spawnSync(CLI, ["exercise", "lamport", "--solution"], { encoding: "utf8" }).stdout;
   const text = `lightcone-hand-in 1\nname <b>Ada\nlesson thruster\n- >silence+ answer 3\n- retry\nprogram lamport solved\npassed\n${solution.replaceAll(/^/gm, "| ")}\nend\n`;
   const drop = (text) => page.evaluate((text) => {
@@ -310,7 +311,8 @@ thenInAssignment("work on earlier editions keeps full marks, and its hand-in is 
   await teacher.getByText(/^the learner handed in this work for “Week 3”/).waitFor();
 });
 
-pageTest("a wrong answer earns its point only if an earlier release forced that answer", { ...NAMED, guided: true, hash: "#crossed-letters/which-first" }, async ({ page }) => {
+// `tests/system/hand_in/editions.rs` checks this credit.
+if (EXTENDED) pageTest("a wrong answer earns its point only if an earlier release forced that answer", { ...NAMED, guided: true, hash: "#crossed-letters/which-first" }, async ({ page }) => {
   await answer(page, "Bob's");
   await go(page, "#course");
   await page.reload();

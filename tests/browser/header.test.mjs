@@ -97,7 +97,9 @@ then("Practice opens the Rust exercises and the sandbox", { alone: true }, async
 
 // The harness fails a test in which any request is answered with 404.
 then("every route shows the header, including on a phone, and causes no 404", { hash: "#challenges", waitFor: ".rung" }, async ({ page, screenshot }) => {
-  for (const [hash, shown, current] of ADDRESSES) {
+  // At the small size, one route stands for each section. `access.test.mjs` opens the other screens.
+  const isFirst = ([, , section], nth) => ADDRESSES.findIndex((it) => it[2] === section) === nth;
+  for (const [hash, shown, current] of EXTENDED ? ADDRESSES : ADDRESSES.filter(isFirst)) {
     await go(page, hash);
     await page.locator(shown).first().waitFor();
     await eventually.deepEqual(() => page.locator('.site-header [aria-current="page"]').allTextContents(), [current], hash);

@@ -1,6 +1,7 @@
 /*! Tests that a keyboard user sees how to delay a message, and keeps the focus in lessons. */
 
 import assert from "node:assert/strict";
+import { EXTENDED } from "./extended.mjs";
 import { journey } from "./harness.mjs";
 import { button, dialog, eventually } from "./words.mjs";
 
@@ -18,7 +19,7 @@ then("a focused message shows the keys that delay it, its menu can delay it, and
   await page.keyboard.press("Tab");
   await letter.focus();
   await keys.getByText("Shift+Right delays this message").waitFor();
-  await expectAccessible({ include: ".guided-stage" });
+  if (EXTENDED) await expectAccessible({ include: ".guided-stage" });
   await page.keyboard.press("Enter");
   await page.getByRole("menuitem", { name: "Delay…" }).press("Enter");
   await page.getByRole("textbox", { name: "Delay by" }).fill("65");

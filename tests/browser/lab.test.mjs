@@ -12,7 +12,7 @@ const labControls = () =>
     .filter((it) => it.checkVisibility() && !it.closest(".pane-body, .world-body, .stage-effect"))
     .map((it) => ({ name: it.ariaLabel ?? it.textContent, isAside: !!it.closest(".lab-aside, .lab-looks"), ...it.getBoundingClientRect().toJSON() }));
 
-for (const [width, height, colorScheme] of [[1366, 657, "light"], [390, 664, "dark"]]) {
+for (const [width, height, colorScheme] of firstUnlessExtended([[1366, 657, "light"], [390, 664, "dark"]])) {
   const options = { calm: true, viewport: { width, height }, colorScheme, touch: width < 600 };
   pageTest(`the Lab shows at most 29 controls, which fit ${width} × ${height} and do not move`, options, async ({ page, expectAccessible }) => {
     const press = (control) => (options.touch ? control.tap() : control.click());

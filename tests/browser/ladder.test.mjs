@@ -52,12 +52,15 @@ then("the best program and the current draft survive a reload, and a hand-in res
   await ids(page).getByText("about 15 min").waitFor();
   await restore(page, text);
   await page.keyboard.press("Escape");
-  const results = await openHandIn(page);
-  await results.getByLabel(/^Choose hand-in files/).setInputFiles({ name: "ada.hand-in.txt", mimeType: "text/plain", buffer: Buffer.from(text) });
-  await page.locator(".lesson-points > summary").click({ timeout: 300_000 });
-  await page.locator(".grades summary", { hasText: "ada.hand-in.txt" }).click();
-  await eventually.match(() => results.textContent(), /challenge-ids\/solve: passed, 0\.0 messages per call, median latency 10 ms \(earns no point/);
-  await page.keyboard.press("Escape");
+  // `sandbox.test.mjs` grades programs in the page.
+  if (EXTENDED) {
+    const results = await openHandIn(page);
+    await results.getByLabel(/^Choose hand-in files/).setInputFiles({ name: "ada.hand-in.txt", mimeType: "text/plain", buffer: Buffer.from(text) });
+    await page.locator(".lesson-points > summary").click({ timeout: 300_000 });
+    await page.locator(".grades summary", { hasText: "ada.hand-in.txt" }).click();
+    await eventually.match(() => results.textContent(), /challenge-ids\/solve: passed, 0\.0 messages per call, median latency 10 ms \(earns no point/);
+    await page.keyboard.press("Escape");
+  }
   await ids(page).getByText("Target met").waitFor();
   await ids(page).getByRole("link", { name: /^Improve/ }).click();
   await eventually.equal(() => code(page).text(), UNFINISHED);

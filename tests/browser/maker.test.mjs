@@ -79,7 +79,8 @@ pageTest("selected lessons can be reordered and are saved, and the course link s
 
 const then = journey("a draft", TEACH);
 
-then("Start again asks before it discards the draft", async ({ page }) => {
+// `replacing.test.mjs` checks the questions of these two steps.
+if (EXTENDED) then("Start again asks before it discards the draft", async ({ page }) => {
   await title(page).fill("Week 3");
   await page.getByRole("checkbox", { name: /^Paxos/ }).check();
   for (const [reply, left] of [["dismiss", ["Paxos"]], ["accept", []]]) {
@@ -97,7 +98,7 @@ async function addAsked(page, files, reply) {
 const RETRIES = readFileSync(new URL("../../examples/retries.md", import.meta.url), "utf8");
 const titled = (name) => RETRIES.replace(/^# .*/, `# ${name}`);
 
-then("a dropped file replaces a built-in lesson, an own lesson or the draft only after confirmation", async ({ page }) => {
+if (EXTENDED) then("a dropped file replaces a built-in lesson, an own lesson or the draft only after confirmation", async ({ page }) => {
   const raft = "Raft: a replicated log";
   await page.getByRole("checkbox", { name: new RegExp(`^${raft}`) }).check();
   assert.match(await addAsked(page, { "raft.md": titled("Mine") }, "dismiss"), new RegExp(`built-in lesson “${raft}”`));
@@ -194,7 +195,8 @@ if (ALL) pageTest("a course's single-file build opens at the course map, plays a
   assert.deepEqual([...first.problems, ...second.problems], []);
 });
 
-pageTest("a preset course replaces an edited draft only after confirmation, and its link opens", TEACH, async ({ page }) => {
+// `replacing.test.mjs` checks the question, and the next test opens a ready course's link.
+if (EXTENDED) pageTest("a preset course replaces an edited draft only after confirmation, and its link opens", TEACH, async ({ page }) => {
   await page.getByRole("checkbox", { name: /^Paxos/ }).check();
   page.once("dialog", (asked) => asked.dismiss());
   await button(page, "The project").click();

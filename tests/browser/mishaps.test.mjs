@@ -2,7 +2,7 @@
  *  come, dials at their ends, texts half written, and scripts with natural mistakes. */
 
 import assert from "node:assert/strict";
-import { firstUnlessExtended } from "./extended.mjs";
+import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
 import { ALL, firstUnlessAll, follow, journey, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
 import { galleryButton, tab, unfold } from "./lab.mjs";
@@ -16,9 +16,10 @@ async function linkTo(page, id, steps) {
   return (await share(page)).fragment;
 }
 
-pageTest("scenes in several frames of one page each keep their own work over a reload", async ({ page, another }) => {
+// `platform-frames.test.mjs` checks that frames keep their own runs.
+if (EXTENDED) pageTest("scenes in several frames of one page each keep their own work over a reload", async ({ page, another }) => {
   const links = [];
-  for (const [id, steps] of firstUnlessExtended([["crossed-letters", 1], ["thruster", 2], ["calls", 3]], 2)) links.push(await linkTo(page, id, steps));
+  for (const [id, steps] of [["crossed-letters", 1], ["thruster", 2], ["calls", 3]]) links.push(await linkTo(page, id, steps));
   const frames = links.map((link) => `<iframe src="${MOUNT}?embed${link}" width="760" height="460"></iframe>`).join("");
   const course = await another({ html: `<!doctype html><meta charset="utf-8"><title>Week 3</title><main>${frames}</main>` });
   const says = (nth) => course.frameLocator("iframe").nth(nth).getByRole("status", { name: "What happened" });

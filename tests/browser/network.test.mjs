@@ -108,9 +108,8 @@ pageTest("a cached page reloads automatically if a deployment has removed its mo
   assert.deepEqual([loads, await page.locator(".loading-card").count()], [2, 0]);
 });
 
-// This test is last because closing a tab prevents reuse of the profile.
 pageTest("a failed request does not open a different puzzle, and Try again opens the requested one", VISITOR, async ({ context, another }) => {
-  for (const [hash, file, times] of [["#step/oven", /\/judge\.js/, 1], ["#step", /\/puzzles-messages\.md/, undefined]]) {
+  for (const [hash, file, times] of firstUnlessExtended([["#step/oven", /\/judge\.js/, 1], ["#step", /\/puzzles-messages\.md/, undefined]])) {
     await context.route(file, (route) => route.fulfill({ status: 404, body: "no" }), { times });
     const page = await another({ hash });
     await page.locator(".puzzles-waiting").getByText(/^The puzzles did not load/).waitFor();

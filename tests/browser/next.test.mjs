@@ -54,8 +54,8 @@ const go = (page, hash) => page.evaluate((hash) => (location.hash = hash), hash)
 /** Locates the visible primary buttons, excluding the stage's play button. */
 const filled = (page) => page.locator(".primary:visible:not(.guided-stage *)");
 
-/** The puzzles of *Going further*, which the test marks as won to save time. */
-const WON = ["deposit", "photo", "cache", "vote", "commit"];
+/** The puzzles that the test marks as won to save time: those of *Going further*, and at the small size all but the first. */
+const WON = ["deposit", "photo", "cache", "vote", "commit", ...(EXTENDED ? [] : ["door", "chat"])];
 
 /** Returns the learning path after the dares as `[kind, id]` pairs. Each part is followed by its closing page. */
 function path() {
@@ -87,9 +87,13 @@ pageTest("a single primary button leads along the whole learning path, and the e
   const upNext = button(page, /^Up next/);
   await page.evaluate((won) => won.forEach((id) => (localStorage[`lightcone-puzzle-${id}`] = "9")), WON);
   await page.locator(".module .is-played", { hasText: "a puzzle" }).first().click();
+  let hasEnded = false;
   for (const [kind, id] of path()) {
     const hash = { lesson: `#${id}/`, puzzle: `#step/${id}`, problem: `#practice/${id}/`, course: `#course/${id}`, exercise: `#write=${id}`, lab: "#home/debris" }[kind];
     await eventually.ok(() => new URL(page.url()).hash.startsWith(hash), `the button leads to ${hash}`);
+    // The lessons of *Going further* lead on like those before them.
+    if (!EXTENDED && hasEnded) break;
+    hasEnded = id === "ending";
     if (id === ENDING) {
       // Answer the first question incorrectly and the rest correctly.
       for (const [nth, step] of read(`www/lessons/${id}.md`).split(/^## /m).slice(1).entries()) {
@@ -165,7 +169,7 @@ then("a wrong answer before a break stays open in the step bar, the map and the 
   await button(page, "Next").click();
   await page.getByText(/^Tasks not completed in this part: /).click();
   await eventually.equal(() => page.locator(".open-tasks").getByRole("link", { name: "Reading network code" }).getAttribute("href"), `#code-reading/${step}`);
-  await expectAccessible({ include: "main" });
+  if (EXTENDED) await expectAccessible({ include: "main" });
   await go(page, "#course");
   await page.reload();
   await eventually.equal(() => page.locator(".module a", { hasText: "Reading network code" }).getAttribute("href"), `#code-reading/${step}`);

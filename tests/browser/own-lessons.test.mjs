@@ -5,7 +5,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
+import { EXTENDED } from "./extended.mjs";
 import { answer, openHandIn, savedHandIn } from "./hand-in.mjs";
 import { BLANK, CLI, journey, pageTest } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
@@ -148,7 +148,8 @@ pageTest("the course map, search, durations and Next follow course.txt", HOSTED,
   await until(() => page.url().includes("#ghost/"), "the next lesson of the list");
 });
 
-pageTest("a hosted lesson or course list in a code page is refused with the remedy", HOSTED, async (open) => {
+// The small size drops such files.
+if (EXTENDED) pageTest("a hosted lesson or course list in a code page is refused with the remedy", HOSTED, async (open) => {
   const { page } = open;
   const latin = (text) => Buffer.from(text, "latin1");
   await host(open, { "course.txt": latin("[Übung]\nghost\n"), "lessons/own.md": latin(RETRIES.replace("need", "würden")) }, "#own");
@@ -188,7 +189,8 @@ async function stepsAt(page, address) {
   return text.match(/^(lesson|-) .*/gm) ?? [];
 }
 
-for (const id of firstUnlessExtended(["raft", "homework"])) {
+// `tests/system/sites.rs` checks that sites keep separate work, and `sandbox.test.mjs` that the page uses its site's keys.
+for (const id of EXTENDED ? ["raft", "homework"] : []) {
   pageTest(`two courses on one host keep separate answers in their own ${id}.md`, HOSTED, async ({ page, context }) => {
     await Promise.all([publish(context, "one", id, "Yes"), publish(context, "two", id, "No")]);
     for (const [name, right] of [["one", "Yes"], ["two", "No"]]) {

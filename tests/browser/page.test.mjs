@@ -146,13 +146,13 @@ if (ALL) pageTest("a claim that is broken shows where", async ({ page }) => {
 /** The scenes to open at the small size, besides the gallery's first. `tests/system/lab.rs` opens all of them. */
 const SAMPLE = [
   // Scenes with wide or many dials.
-  "promises", "shop",
+  ...firstUnlessExtended(["promises", "shop"]),
   // A scene with its own picture.
   "debris",
   // Scenes whose lessons run programs, which must not replace the scene.
-  ...firstUnlessExtended(["code-reading", "six-worlds", "two-generals", "models", "traitor"], 2),
+  ...firstUnlessExtended(["code-reading", "six-worlds", "two-generals", "models", "traitor"]),
   // A scene that borrows another scene's lesson, two lessons that only run programs, and the sandbox.
-  "firewall", "delivery", "chain", "sandbox",
+  ...firstUnlessExtended(["firewall", "delivery", "chain", "sandbox"]),
 ];
 
 then("each scene opens with its lesson, its dials fit their panel, and a scene that was left is as it was", async ({ page }) => {

@@ -116,7 +116,7 @@ for (const viewport of firstUnlessExtended([LAPTOP, PHONE])) {
   pageTest(`the path's dares and puzzles fit a window of ${viewport.width} × ${viewport.height}`, { guided: true, hash: "#play", viewport, touch: viewport === PHONE }, async ({ page }) => {
     assert.equal(PATH.match(/^dare /gm).length, 2, "the path has other dares than those that are played here");
     const missed = await playDares(page);
-    for (const id of PUZZLES) missed.push(...(await playPuzzle(page, id)));
+    for (const id of firstUnlessExtended(PUZZLES)) missed.push(...(await playPuzzle(page, id)));
     assert.deepEqual(missed, []);
   });
 }

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { EXTENDED } from "./extended.mjs";
 import { journey, pageTest } from "./harness.mjs";
 import { nodeAction, shownScene, tools, unfold } from "./lab.mjs";
 import { button, eventually, settled, switchOf, turn } from "./words.mjs";
@@ -44,7 +45,7 @@ pageTest("a protocol from the gallery survives loss, and breaks with one setting
   await eventually.match(() => page.locator(".stage-caption").innerText(), /resent its decision/);
   await button(page, "Show this event in the diagram").click();
   await expectInSight(page, ".properties li, .protocol-links, .lab-settings select, .lab-commands > button:not(.to-pin), .transport .to-pin");
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await page.getByRole("combobox", { name: "If no decision arrives" }).selectOption({ index: 2 });
   await eventually.match(() => page.locator(".properties li").first().innerText(), /^Agreement\s+violated/);
 

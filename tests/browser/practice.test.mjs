@@ -1,6 +1,7 @@
 /*! Tests the Practice screen: typing in the diagram, taps, drags and URLs. The correct answers come from the CLI. */
 
 import { execFileSync } from "node:child_process";
+import { EXTENDED } from "./extended.mjs";
 import { CLI, journey } from "./harness.mjs";
 import { button, eventually, settled, started } from "./words.mjs";
 
@@ -57,7 +58,7 @@ onPhone("vectors typed on a phone survive a reload, and a wrong one shows the ca
   await field(name, lane).press("0");
   await check(page, new RegExp(`^At event ${name}, you did not increment the clock`));
   await eventually.match(() => page.getByRole("table", { name: "Calculation" }).textContent(), /^P's initial clock000.*\?/);
-  await expectAccessible();
+  await expectAccessible(EXTENDED ? {} : { include: ".problem" });
   await page.reload();
   await started(page);
   await field(name, lane).press("1");
@@ -109,7 +110,7 @@ then("arrows are drawn by dragging, and earn no credit after the answer has been
 
 then("the problem list links to the Draw a run levels, where a drawn run is graded", { hash: "#practice", waitFor: ".practice-kinds" }, async ({ page, expectAccessible }) => {
   await eventually.equal(() => page.locator(".practice-kinds a svg").count(), 11);
-  await expectAccessible({ include: ".practice-kinds" });
+  if (EXTENDED) await expectAccessible({ include: ".practice-kinds" });
   await page.getByRole("link", { name: "Draw a run" }).click();
   await page.locator(".problem .lane").first().waitFor();
   const [[x, p], [, q], [, r]] = [await middle(page, "P"), await middle(page, "Q"), await middle(page, "R")];

@@ -123,12 +123,12 @@ if (IS_RELEASE) test("the main Wasm module and script do not include the learn/ 
 });
 
 pageTest("each kind of learn/ page fits desktop and phone, is accessible, and links to the site", BLANK, async ({ page, url, expectAccessible }) => {
-  for (const [id, title, address, colorScheme] of [
+  for (const [id, title, address, colorScheme] of firstUnlessExtended([
+    ["thruster", /^Retries and idempotency$/, "#thruster", "light"],
     ["challenge-ids", /ids/i, "#challenge-ids", "light"],
     ["lab-debris", /^Constellation Clock Sync$/, "#home/debris", "dark"],
     ["practice-vector", /vector clocks/, "#practice/vector", "dark"],
-    ["thruster", /^Retries and idempotency$/, "#thruster", "light"],
-  ]) {
+  ])) {
     await page.emulateMedia({ colorScheme });
     await page.goto(new URL(`${MOUNT}learn/${id}/`, url).href);
     assert.match(await page.locator("h1").textContent(), title);
@@ -137,7 +137,7 @@ pageTest("each kind of learn/ page fits desktop and phone, is accessible, and li
       await page.setViewportSize({ width, height: 800 });
       assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width, id);
       assert.ok((await page.getByRole("figure").first().getByRole("img").boundingBox()).width > 340, id);
-      if (EXTENDED || id === "thruster") await expectAccessible();
+      await expectAccessible();
     }
   }
 });
@@ -165,7 +165,8 @@ pageTest("Share offers the page of a lesson, until a dropped file replaces that 
   assert.equal(await offered.count(), 0);
 });
 
-pageTest("a custom course's site zip has its title in the meta tags and omits the pages of replaced lessons", { guided: true, hash: "#teach" }, async ({ page }) => {
+// `maker.test.mjs` packs a course in the page, and `publish.test.mjs` checks a packed site's pages.
+if (EXTENDED) pageTest("a custom course's site zip has its title in the meta tags and omits the pages of replaced lessons", { guided: true, hash: "#teach" }, async ({ page }) => {
   const files = { "course.txt": 'title: "Week" 3\nghost\nthruster\n', "thruster.md": text("lessons/thruster.md").replace("A retried command", "My command") };
   page.once("dialog", (question) => question.accept());
   await page.getByLabel(/^Add your own lesson files/).setInputFiles(Object.entries(files).map(([name, text]) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) })));

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { code } from "./editor.mjs";
-import { EXTENDED } from "./extended.mjs";
+import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
 import { BLANK, journey, pageTest } from "./harness.mjs";
 import { LAPTOP, PHONE } from "./sight.mjs";
 import { GAP } from "./solutions.mjs";
@@ -37,7 +37,7 @@ function showsLine(field, pattern) {
 /** The fields that each exercise's code declares. */
 const FIELDS = { lamport: [/time: u64/], vector: [/me: usize,$/, /clock: Vec/], replica: [/value: u64/, /versions: Vec/] };
 
-for (const isPlain of [false, true]) {
+for (const isPlain of firstUnlessExtended([false, true])) {
   pageTest(`the task, Skip and the first gap or the fields are in view in ${isPlain ? "the plain field" : "CodeMirror"}`, { ...BLANK, guided: true }, async ({ context, another }) => {
     if (isPlain) await context.route(/\/editor\.js/, (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
     const page = await another({ hash: "#write=lamport" });

@@ -92,7 +92,7 @@ then("Tools keeps its place, and the scenarios fold into a menu in its narrow co
   await button(page, "Tools").click();
   assert.deepEqual(await box(page, ".tools-toggle"), place);
   await button(page, "Scenarios").click();
-  await expectAccessible({ include: "[role=menu]" });
+  if (EXTENDED) await expectAccessible({ include: "[role=menu]" });
   await page.getByRole("menuitemradio", { name: "Coordinator crashes" }).click();
   await eventually.match(() => details(page), /key event 1 of 3/);
 

@@ -9,6 +9,7 @@ import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { unzipSync } from "fflate";
 import { load } from "js-yaml";
+import { EXTENDED } from "./extended.mjs";
 import { BLANK, CLI, DIST, pageTest } from "./harness.mjs";
 import { MOUNT, serve } from "./serve.mjs";
 import { eventually } from "./waiting.mjs";
@@ -59,7 +60,7 @@ writeFileSync(
 
 /** A copy of the built site without its large files, so that packing is fast. */
 const light = join(desk, "light");
-cpSync(DIST, light, { recursive: true, filter: (path) => !/\.(wasm|br|gz)$|(?<!ghost.picture)\.png$/.test(path) });
+cpSync(DIST, light, { recursive: true, filter: (path) => !/\.(wasm|br|gz)$|(?<!(ghost|learn).picture)\.png$/.test(path) });
 
 /** Returns the cache folder for `key`. @param {string} key */
 const cached = (key) => join(desk, `cache-${key}`);
@@ -125,28 +126,30 @@ test("a change to www/course.txt triggers a rebuild, and its custom lessons are 
 
 test("an error in www/my-course prevents publishing, but the build is still cached", () => {
   upload({ "www/course.txt": "", "www/my-course/course.txt": "title: Spring & <fall>\nthruster\nghost\nweek-1.md\n", "www/my-course/week-1.md": WRONG });
-  const { site, log, compiled } = runWorkflow(DIST);
+  const { site, log, compiled } = runWorkflow(EXTENDED ? DIST : light);
   assert.deepEqual([site, compiled, existsSync(join(fork, "target/pages"))], [undefined, true, false], log);
   assert.match(log, /week-1\.md, line \d+: error/);
 });
 
-pageTest("a course in www/my-course is published without compiling, and can be played", { ...BLANK, guided: true }, async ({ page, allow, t }) => {
+pageTest(`a course in www/my-course is published without compiling${EXTENDED ? ", and can be played" : ""}`, { ...BLANK, guided: true }, async ({ page, allow, t }) => {
   upload({ "www/my-course/week-1.md": LESSON, "www/my-course/ghost.md": LESSON.replace(/^# .*/, "# My own ghost") });
-  const { site, log, compiled } = runWorkflow(DIST);
+  const { site, log, compiled } = runWorkflow(EXTENDED ? DIST : light);
   assert.ok(site && !compiled, log);
   const sitemap = read(site, "sitemap.xml");
   assert.ok(sitemap.includes(`<loc>${BASE}/learn/thruster/</loc>`) && !sitemap.includes("ghost") && !existsSync(join(site, "learn/ghost")));
   const zipped = unzipSync(readFileSync(join(site, "downloads/lightcone-site.zip")), { filter: ({ name }) => /^(index.html|course.txt)$/.test(name) });
   assert.match(new TextDecoder().decode(zipped["course.txt"]), /week-1/);
   assert.doesNotMatch(new TextDecoder().decode(zipped["index.html"]), /teacher\.example/);
+  const tag = (name) => new RegExp(`<meta property="og:${name}" content="([^"]*)"`).exec(read(site, "index.html"))?.[1];
+  assert.deepEqual([tag("title"), tag("image")], ["Spring &amp; &lt;fall&gt;", `${BASE}/learn/picture.png`]);
+  assert.equal(tag("url"), undefined, "a preview of a shared step would lead to it");
+  // The light site has no program. `zips.test.mjs` plays a packed site.
+  if (!EXTENDED) return;
 
   const server = await serve(site);
   t.after(server.close);
   allow(server.origin);
   await page.goto(server.origin + MOUNT);
-  const tag = (name) => page.locator(`meta[property="og:${name}"]`).getAttribute("content");
-  assert.deepEqual([await tag("title"), await tag("image")], ["Spring & <fall>", `${BASE}/learn/picture.png`]);
-  assert.equal(await page.locator('meta[property="og:url"]').count(), 0, "a preview of a shared step would lead to it");
   await page.getByRole("heading", { name: "Spring & <fall>" }).waitFor();
   await eventually.equal(() => page.locator("a.tile").count(), 3);
   await page.locator('a.tile[href="#ghost"]').click();

@@ -1,4 +1,5 @@
 // Tests the `queue` instrument in two lesson steps: a congested link, and a draggable queue limit.
+import { EXTENDED } from "./extended.mjs";
 import { firstUnlessAll, journey } from "./harness.mjs";
 import { eventually } from "./waiting.mjs";
 
@@ -26,6 +27,6 @@ for (const [width, height] of firstUnlessAll([[1440, 900], [390, 844]])) {
     await page.mouse.up();
     await page.getByRole("heading", { name: "A shorter queue serves more clients." }).waitFor();
     await eventually.match(() => page.locator(".instrument-twin").textContent(), /[3-5] on-time answers per second/);
-    await expectAccessible({ include: ".pic" });
+    if (EXTENDED) await expectAccessible({ include: ".pic" });
   });
 }

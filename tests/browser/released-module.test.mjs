@@ -28,7 +28,7 @@ const STORED = {
 
 pageTest("the link to each ready course lists its lessons", { guided: true, ...BLANK }, async ({ another }) => {
   // The first link lists the lessons of all the others. `tests/system/marked_courses.rs` parses every link.
-  for (const query of firstUnlessExtended(lines("course-links.txt"), 2)) {
+  for (const query of firstUnlessExtended(lines("course-links.txt"))) {
     const [page, fields] = [await another({ query }), new URLSearchParams(query.split("#")[0])];
     await page.getByRole("heading", { name: fields.get("title"), level: 1 }).waitFor();
     const tiles = () => page.locator("main a.tile").evaluateAll((all) => all.map((tile) => tile.hash.slice(1)));

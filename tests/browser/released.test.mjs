@@ -12,6 +12,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { strFromU8, unzipSync } from "fflate";
 import { code } from "./editor.mjs";
+import { EXTENDED } from "./extended.mjs";
 import { answer, openHandIn, savedBackup, savedHandIn } from "./hand-in.mjs";
 import { ALL, BLANK, CLI, DIST, journey, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
@@ -206,7 +207,8 @@ pageTest("a stored figure opens", profile({ figure: FIGURE, form: "lab" }), asyn
 /** A first-release session of `cascade`, whose default load has since changed. */
 const FIRST_SESSION = stored("a3efe764/sessions.txt", 5);
 
-pageTest("a session of the first release opens where it was left, also after a reload", profile(record(FIRST_SESSION)), async ({ page }) => {
+// `tests/released` restores every release's sessions.
+if (EXTENDED) pageTest("a session of the first release opens where it was left, also after a reload", profile(record(FIRST_SESSION)), async ({ page }) => {
   await expectState(page, FIRST_SESSION);
   await page.reload();
   await expectState(page, FIRST_SESSION);
@@ -214,7 +216,8 @@ pageTest("a session of the first release opens where it was left, also after a r
 
 const FIRST_PROGRESS = { ...record(FIRST_SESSION), "lesson-thruster": "1=0 3=2 2.0" };
 
-pageTest("lesson progress stored by the first release is migrated", profile(FIRST_PROGRESS, { hash: "#thruster/2" }), async ({ page }) => {
+// The test of the conversion at start-up has this format too.
+if (EXTENDED) pageTest("lesson progress stored by the first release is migrated", profile(FIRST_PROGRESS, { hash: "#thruster/2" }), async ({ page }) => {
   await page.locator(".guided").waitFor();
   await page.waitForFunction(() => globalThis.localStorage["lightcone-progress-thruster"]?.startsWith("silence! >retry keys+ key-window "));
 });
@@ -539,7 +542,10 @@ const RECORDS = {
   }),
 };
 
-for (const [release, { heading, scores }] of Object.entries(RECORDS)) {
+/** The releases whose records the small size resumes: the oldest, and the first with a module's records and code. */
+const SAMPLE_RECORDS = ["9f2a4489", "e12f675f"];
+
+for (const [release, { heading, scores }] of Object.entries(RECORDS).filter(([release]) => EXTENDED || SAMPLE_RECORDS.includes(release))) {
   pageTest(`a SCORM record from release ${release} resumes a teacher's course`, { guided: true, html: PLATFORM, reducedMotion: "reduce" }, async ({ page, context }) => {
     await beside(context, { ...teachersFiles(release), ...LAUNCH_FILES });
     await page.addScriptTag({ content: readFileSync(new URL("node_modules/scorm-again/dist/scorm12.js", import.meta.url), "utf8") });

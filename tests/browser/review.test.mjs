@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { code } from "./editor.mjs";
+import { EXTENDED } from "./extended.mjs";
 import { journey, pageTest } from "./harness.mjs";
 import { outOfSight } from "./sight.mjs";
 import { choose } from "./sketch.mjs";
@@ -92,7 +93,7 @@ then("many assumptions keep their height, in a list that scrolls", DRAW, async (
   assert.deepEqual(overflows, Array(6).fill(false));
 });
 
-pageTest("on a phone, the list is folded above the diagram, and a question shows its run", PHONE, async ({ page }) => {
+if (EXTENDED) pageTest("on a phone, the list is folded above the diagram, and a question shows its run", PHONE, async ({ page }) => {
   await run(page, TICKETS);
   assert.deepEqual(await outOfSight(page, [".findings-toggle", ".stage-headline", ".transport"]), []);
   await finding(page, "What can go wrong?").tap();

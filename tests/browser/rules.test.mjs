@@ -54,7 +54,7 @@ then("a step opens the panel in place of the cards, and a screen reader gets its
 
   await button(page, "All rules").click();
   assert.deepEqual(await panel(page).getByRole("heading", { level: 3 }).allInnerTexts(), ["Server", "Client"]);
-  await expectAccessible({ include: ".rule-panel" });
+  if (EXTENDED) await expectAccessible({ include: ".rule-panel" });
   await button(page, "This step").click();
   await eventually.equal(() => title(page), "Orion receives RequestVote");
 
@@ -142,7 +142,8 @@ onPhone("on a phone, a tapped dot's menu opens the panel", { hash: `${PHONE.hash
   await eventually.match(() => title(page), /receives Prepare$/);
 });
 
-pageTest("a frame shows the rule that its address asks for", { ...BLANK, guided: true, calm: true }, async ({ page }) => {
+// The small size checks this layout on a laptop, on a phone and in Present.
+if (EXTENDED) pageTest("a frame shows the rule that its address asks for", { ...BLANK, guided: true, calm: true }, async ({ page }) => {
   await page.setContent(`${BLANK.html}<iframe src="${MOUNT}?embed${RAFT}/rule" width="760" height="800"></iframe>`);
   const frame = page.frames()[1];
   await eventually.equal(() => title(frame), "Vega crashes");

@@ -66,7 +66,7 @@ then("editing the program updates the run, and the last run stays while the prog
   await says(page, /Line 24:.*cuont/);
   await eventually.deepEqual(() => code(page).wrong(), ["cuont"]);
   await says(page, "The diagram still shows your last error-free version");
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
 
   await code(page).fill(COUNTER);
   await says(page, HELD);
@@ -257,7 +257,7 @@ pageTest("a linked program does not run in the page until the worker has parsed 
   await eventually.equal(() => other.getByText("The run ends before").count(), 0);
 });
 
-pageTest("two tabs keep separate drafts, even after an example is opened", { ...SANDBOX, fresh: true }, async ({ page, another }) => {
+pageTest("two tabs keep separate drafts, even after an example is opened", { ...SANDBOX, isolated: true }, async ({ page, another }) => {
   await code(page).fill(`// First\n${COUNTER}`);
   const other = await another(SANDBOX);
   await holds(other, `// First\n${COUNTER}`);

@@ -87,7 +87,8 @@ for (const [what, hash, says] of firstUnlessAll([
   });
 }
 
-pageTest("a reload loses nothing: scene, branches, dials and turn", async ({ page }) => {
+// The journey of links reloads a session too.
+if (EXTENDED) pageTest("a reload loses nothing: scene, branches, dials and turn", async ({ page }) => {
   await scene(page, "crossed-letters");
   await switchOf(page, "The network is reliable").click();
   await step(page, 4);
@@ -103,7 +104,7 @@ pageTest("a reload loses nothing: scene, branches, dials and turn", async ({ pag
   await eventually.equal(() => page.locator(".history .branch").count(), 2);
 });
 
-pageTest("two tabs keep a session each, and a reload of each brings back its own", { fresh: true }, async ({ page, another, settle }) => {
+pageTest("two tabs keep a session each, and a reload of each brings back its own", { isolated: true }, async ({ page, another, settle }) => {
   await scene(page, "crossed-letters");
   await step(page, 2);
   const second = await another({});
@@ -118,7 +119,7 @@ pageTest("two tabs keep a session each, and a reload of each brings back its own
   await at(second, 4);
 });
 
-pageTest("a new tab takes up the session of one that was closed", { fresh: true }, async ({ page, another, settle }) => {
+pageTest("a new tab takes up the session of one that was closed", { isolated: true }, async ({ page, another, settle }) => {
   await scene(page, "crossed-letters");
   await step(page, 3);
   await settle();

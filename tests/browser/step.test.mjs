@@ -89,7 +89,7 @@ pageTest("the first puzzle is won and fixed by keyboard with animation enabled, 
   await page.getByLabel("Type of timestamps to show").selectOption("Vector clocks");
   await page.locator(".game-history .stamp").first().waitFor();
   await page.evaluate(() => Promise.all(document.getAnimations().map((it) => it.finished)));
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await button(page, "Break it").click();
   await button(page, "Open in the Lab").click();
   await page.getByRole("button", { name: "Tools" }).waitFor();

@@ -33,7 +33,7 @@ then("Teach shows the manual's table, and leads to a lecture", async ({ page, ex
   const written = readFileSync(new URL("../golden/planning.txt", import.meta.url), "utf8").trim().split("\n").map((row) => row.split(" | "));
   assert.ok(written.length > 10);
   assert.deepEqual(shown, written.map(([topic, minutes, lessons]) => [topic, Number(minutes), lessons.split(" ")]));
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   await link(page, "Lecture: Retries and idempotency").click();
   await page.waitForURL(/#thruster\/silence\/show$/);
   await page.goBack();
@@ -78,7 +78,7 @@ onPaper("a lesson prints as a worksheet without answers and as an answer key", {
   await page.getByRole("button", { name: "More" }).click();
   await page.getByRole("menuitem", { name: "Worksheet" }).click();
   await whole(page);
-  await expectAccessible();
+  if (EXTENDED) await expectAccessible();
   const answers = ["Vega burned, but its answer was lost.", "Silence doesn't mean failure", "One solution", "Retrying is safe if", "✓"];
   const printed = async () => {
     await page.emulateMedia({ media: "print" });

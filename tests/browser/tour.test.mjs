@@ -1,6 +1,7 @@
 /*! Follows the Lab's steps in the README, "Getting started" and the tour, and checks what those pages promise. */
 
 import assert from "node:assert/strict";
+import { EXTENDED } from "./extended.mjs";
 import { journey } from "./harness.mjs";
 import { tapLastDot } from "./lab.mjs";
 import { button, eventually, switchOf } from "./words.mjs";
@@ -75,7 +76,8 @@ then("“Getting started” shows the rule of Orion's vote", { hash: "#home/raft
 
 const onTour = journey("the tour", LAPTOP);
 
-onTour("the tour explains a violation by its rule, and marks a wrong prediction", async ({ page }) => {
+// The small size has these controls in `playground.test.mjs`, `predict.test.mjs` and `compose.test.mjs`.
+if (EXTENDED) onTour("the tour explains a violation by its rule, and marks a wrong prediction", async ({ page }) => {
   const policy = page.getByRole("combobox", { name: "If no decision arrives" });
   await switchOf(page, "The network is reliable").click();
   await headlineSays(page, /resent its decision/);
@@ -95,7 +97,7 @@ onTour("the tour explains a violation by its rule, and marks a wrong prediction"
   await ruleSays(page, /This test ruled out your answer/);
 });
 
-onTour("the tour composes two runs of Paxos, in which the order of messages decides the value", { hash: "#home/paxos/healthy", waitFor: 'h1:text-is("Paxos")' }, async ({ page }) => {
+if (EXTENDED) onTour("the tour composes two runs of Paxos, in which the order of messages decides the value", { hash: "#home/paxos/healthy", waitFor: 'h1:text-is("Paxos")' }, async ({ page }) => {
   const choose = async (/** @type {string} */ node, /** @type {string} */ name, /** @type {RegExp} */ headline) => {
     await button(page, `Actions for ${node}…`).click();
     await page.getByRole("menuitem", { name }).first().click();

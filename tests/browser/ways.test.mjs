@@ -24,8 +24,8 @@ for (const [nth, [width, height]] of firstUnlessExtended([[360, 740], [1440, 900
         const picture = await page.locator(".pic").boundingBox();
         const share = (picture.width * picture.height) / (width * height);
         assert.ok(share >= 0.45, `${state}: the picture has ${share} of the screen`);
-        // `guided.test.mjs` runs axe on an answered step.
-        if (EXTENDED || state === "asked") await expectAccessible();
+        // `access.test.mjs` runs axe on a question, and `guided.test.mjs` on an answered step.
+        if (EXTENDED) await expectAccessible();
         else if (state === "with the drawer") await expectAccessible({ include: "#assume" });
         return picture;
       };
@@ -43,7 +43,7 @@ for (const [nth, [width, height]] of firstUnlessExtended([[360, 740], [1440, 900
       await page.getByRole("link", { name: "Course", exact: true }).click();
       await page.locator(".module").waitFor();
       // `access.test.mjs` runs axe on the map in the dark theme.
-      if (EXTENDED || colorScheme === "light") await expectAccessible();
+      if (EXTENDED) await expectAccessible();
     });
   }
 }

@@ -181,7 +181,7 @@ byAddress("hints leave the editor its height, and can be closed", { hash: "#writ
   for (const name of ["Show a hint", "Show another hint"]) await button(page, name).click();
   await page.getByText("Hint 2.").waitFor();
   assert.equal(await height(), before);
-  await expectAccessible({ include: "#write" });
+  if (EXTENDED) await expectAccessible({ include: "#write" });
   await button(page, "Hide the hints").click();
   await page.getByText("Hint 2.").waitFor({ state: "hidden" });
   await page.keyboard.press("Enter");
@@ -229,7 +229,7 @@ onPhone("on a phone the task folds away, lines wrap, keys type symbols and the v
   if (EXTENDED) await expectAccessible({ include: "#write" });
 });
 
-pageTest("an older tab keeps the code that another tab has written", { hash: "#write=lamport", fresh: true }, async ({ page, another }) => {
+pageTest("an older tab keeps the code that another tab has written", { hash: "#write=lamport", isolated: true }, async ({ page, another }) => {
   const other = await another({ hash: "#write=lamport" });
   for (const tab of [page, other]) await tab.getByText("Not written yet.").waitFor();
   await editor(other).fill("// second tab");
