@@ -5,7 +5,6 @@
 mod aim;
 pub mod catalogue;
 mod checks;
-mod command_turn;
 mod commands;
 mod composing;
 mod conditions;
@@ -29,7 +28,6 @@ use std::sync::Arc;
 
 pub use self::aim::{Aim, unaffected_majority};
 pub use self::checks::provide_observations;
-pub use self::command_turn::CommandTurn;
 pub use self::commands::Command;
 pub use self::composing::Offer;
 pub use self::cost::Cost;

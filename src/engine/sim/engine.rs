@@ -229,9 +229,10 @@ impl Engine {
             self.tape.push(Action { after_turn: turn, act: act.clone() });
             self.trace.forget_future();
         }
-        self.state.actions += 1;
         self.state.ended = None;
-        self.execute(act, "hand")
+        let outcome = self.execute(act, "hand");
+        self.state.actions += 1;
+        outcome
     }
 
     /// Replaces the run's list of interventions with `tape`, which must start with those already applied. If

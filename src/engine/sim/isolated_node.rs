@@ -194,7 +194,7 @@ impl IsolatedNode {
                     sent.push(Sent { from: self.id, to: *to, codec: next.node.codec, payload });
                 }
                 Command::SetTimer { timer, after } => {
-                    next.node.set_timer(timer, *after, TrueTime::ZERO, |_| seq);
+                    next.node.set_timer(timer, *after, TrueTime::ZERO, None, |_| seq);
                 }
                 Command::CancelTimer(timer) => next.node.cancel_timer(timer),
                 Command::Persist { label, start, end } => {

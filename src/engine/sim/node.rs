@@ -85,6 +85,8 @@ pub(crate) struct Timer {
     /// The sequence number of the timer's current entry in the event queue. Any other entry for this timer is
     /// stale.
     pub(crate) seq: u64,
+    /// The tape index of the user's command without which the timer would not run, if any.
+    pub(crate) command: Option<u32>,
 }
 
 /// An input that has reached a node and awaits processing.
@@ -92,15 +94,15 @@ pub(crate) struct Timer {
 pub(crate) enum Input {
     /// A message that arrived at the time `at`. `flipped` holds its payload if that was altered in transit.
     Message { message: MessageId, from: NodeId, copy: u16, at: TrueTime, flipped: Option<Box<AlteredFrame>> },
-    /// An expired timer.
-    Timer(TimerId),
+    /// An expired timer, with its [`Timer::command`].
+    Timer(TimerId, Option<u32>),
     /// An external command from the scene's script. Holds the index of the script step.
     Order(u32),
     /// A message between other nodes that this node intercepted. Only a node added by a fault, such as an
     /// attacker, gets these.
     Overheard(Box<Interception>),
-    /// An external command from the user, or from a fault to the node that the fault added.
-    Asked(Order),
+    /// An external command from the user, with its tape index, or from a fault to the node that the fault added.
+    Asked(Order, Option<u32>),
 }
 
 /// The input passed to a node's program in one handler call (turn).
@@ -240,18 +242,22 @@ impl Node {
     }
 
     /// Sets a timer that expires once `after` has elapsed on the node's clock, replacing any timer with the
-    /// same ID. `schedule` must queue the expiry and return the entry's sequence number.
+    /// same ID. `schedule` must queue the expiry and return the entry's sequence number. `command` is the user's
+    /// command that has caused this call, if any.
     pub(crate) fn set_timer(
         &mut self,
         id: &TimerId,
         after: Duration,
         now: TrueTime,
+        command: Option<u32>,
         schedule: impl FnOnce(TrueTime) -> u64,
     ) {
         let due = MonotonicReading(self.clock.monotonic(now).0.saturating_add(after.0));
         let at = self.clock.true_after(now, after);
+        // A timer that runs anyway, such as an election timeout, is only postponed by the command.
+        let command = command.filter(|_| self.timers.iter().all(|it| it.id != *id || it.command.is_some()));
         self.cancel_timer(id);
-        self.timers.push(Timer { id: id.clone(), due, length: after, at, seq: schedule(at) });
+        self.timers.push(Timer { id: id.clone(), due, length: after, at, seq: schedule(at), command });
     }
 
     /// Cancels a timer, if it is set.

@@ -18,6 +18,8 @@ mod string_table;
 mod table;
 mod write;
 
+use std::ops::Range;
+
 use foreign::LogData;
 pub use foreign::{ForeignEvent, ForeignMessage, StatedClocks};
 pub use hash::TraceHash;
@@ -256,6 +258,8 @@ pub struct Trace {
     open_notes: Vec<u32>,
     readings: Readings,
     turns: TurnTable,
+    // The events of each turn that a user's command has caused, with that command's tape index, in order.
+    commanded: Vec<(Range<u32>, u32)>,
     // Each node's latest event, as of the mark.
     last_of: Vec<LastEvent>,
     // For each branch taken, the number of events that remained after truncation.

@@ -13,7 +13,6 @@ mod notice;
 mod recorder;
 mod tracked;
 
-use lightcone_course::protocols::CommandTurn;
 use lightcone_diagram::is_left_out;
 use lightcone_engine::base::{Duration, EventId, MessageId, TrueTime};
 use lightcone_engine::sim::{Act, Action, Engine, EventKind, MessageRef, Tape, Trace};
@@ -153,9 +152,9 @@ impl Schedule {
         self.interventions.insert(index, new);
     }
 
-    /// Prepares the removal of `command` from the run of `trace`. The actions on its messages go with it, and the other
-    /// actions that follow its events keep their times.
-    pub(crate) fn detach_from(&mut self, trace: &Trace, command: CommandTurn) {
+    /// Prepares the removal of the action with the index `command` from the run of `trace`. The actions on the messages
+    /// that it has caused go with it, and the other actions that follow its events keep their times.
+    pub(crate) fn detach_from(&mut self, trace: &Trace, command: usize) {
         self.interventions.retain_mut(|it| {
             if !it.anchor.event().is_none_or(|event| event.outlasts(trace, command)) {
                 it.anchor = Anchor::Time(0);

@@ -7,7 +7,6 @@
 use lightcone_engine::base::{EventId, TrueTime};
 use lightcone_engine::sim::{Act, Action, Engine, EventKind, MessageRef, Trace};
 
-use crate::protocols::CommandTurn;
 use crate::scenes::RunSpec;
 
 /// A run that has been simulated up to its last action, or up to the first that cannot be applied.
@@ -16,8 +15,8 @@ pub(super) struct Replay<'a> {
     engine: Engine,
     /// The time of each action that was applied.
     times: Vec<TrueTime>,
-    /// The learner's commands so far.
-    added: Vec<CommandTurn>,
+    /// The indices of the learner's actions so far.
+    added: Vec<usize>,
 }
 
 impl<'a> Replay<'a> {
@@ -36,7 +35,7 @@ impl<'a> Replay<'a> {
 
     /// Notes that the action `index` is the learner's. Call this before asking about later actions.
     pub(super) fn note_added(&mut self, index: usize) {
-        self.added.extend(CommandTurn::of(self.actions, index));
+        self.added.push(index);
     }
 
     /// Returns the number of actions that were applied.
@@ -108,7 +107,7 @@ impl<'a> Replay<'a> {
             (trace.node(event), trace.kind(event), ends, if is_whole { trace.label(event) } else { word() })
         };
         let own = self.engine.trace();
-        let is_added = |event| self.added.iter().any(|command| command.has_caused(own, event));
+        let is_added = |event| own.command_of(event).is_some_and(|index| self.added.contains(&index));
         [true, false].map(|is_whole| {
             let wanted = describe(given, event, is_whole);
             let fits =

@@ -161,12 +161,14 @@ impl Engine {
             }
             Act::Order { node, what, number } => {
                 let order = Order { what: what.clone().into(), number: *number };
-                self.state.forced.push((*node, Input::Asked(order)));
+                let index = (by == "hand").then_some(self.state.actions as u32);
+                self.state.forced.push((*node, Input::Asked(order, index)));
             }
             Act::Timeout(id) => {
                 let node = &mut self.state.nodes[id.index()];
                 if let Some(index) = node.earliest_timer() {
-                    self.state.forced.push((*id, Input::Timer(node.timers.remove(index).id)));
+                    let timer = node.timers.remove(index);
+                    self.state.forced.push((*id, Input::Timer(timer.id, timer.command)));
                 }
             }
             Act::Plan(planned) => self.plan(planned),

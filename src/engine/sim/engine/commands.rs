@@ -86,8 +86,9 @@ impl Engine {
                 }
             }
             Command::SetTimer { ref timer, after } => {
-                let State { nodes, queue, .. } = &mut self.state;
-                nodes[id.index()].set_timer(timer, after, at, |at| queue.push(at, Pending::Timer(id)));
+                let State { nodes, queue, command, .. } = &mut self.state;
+                nodes[id.index()]
+                    .set_timer(timer, after, at, *command, |at| queue.push(at, Pending::Timer(id)));
             }
             Command::CancelTimer(ref timer) => self.state.nodes[id.index()].cancel_timer(timer),
             Command::Persist { ref label, start, end } => {

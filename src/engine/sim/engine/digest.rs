@@ -77,9 +77,9 @@ impl Engine {
                     let sent = self.trace.payload(*message);
                     bytes.extend(flipped.as_ref().map_or(sent, |flipped| flipped.payload.as_slice()));
                 }
-                Input::Timer(timer) => Codec::Compact.encode(timer, &mut bytes),
+                Input::Timer(timer, _) => Codec::Compact.encode(timer, &mut bytes),
                 Input::Order(place) => bytes.extend(place.to_le_bytes()),
-                Input::Overheard(_) | Input::Asked(_) => bytes.extend(format!("{input:?}").as_bytes()),
+                Input::Overheard(_) | Input::Asked(..) => bytes.extend(describe(input).as_bytes()),
             }
         }
         add(hasher, &bytes);
@@ -113,7 +113,7 @@ impl Engine {
             Some(ForcedTurn::End) => add(hasher, b"end"),
         }
         for (node, input) in &self.state.forced {
-            add(hasher, format!("forced {} {input:?}", node.0).as_bytes());
+            add(hasher, format!("forced {} {}", node.0, describe(input)).as_bytes());
         }
         let row = |barrier: &Barrier| {
             let stays = self.remaining_min_duration(barrier.since);
@@ -240,6 +240,15 @@ impl Engine {
             }
         }
         row
+    }
+}
+
+/// Describes `input` without the command that has caused it, which depends on how the state was reached.
+fn describe(input: &Input) -> String {
+    match input {
+        Input::Timer(timer, _) => format!("{timer:?}"),
+        Input::Asked(order, _) => format!("{order:?}"),
+        _ => format!("{input:?}"),
     }
 }
 

@@ -166,7 +166,7 @@ impl Engine {
                 }
                 WorldAct::Sleep => self.state.faults[slot].generation += 1,
                 WorldAct::Ask(order) => {
-                    self.split().1.schedule_for_agent(slot, Input::Asked(order), Duration::ZERO);
+                    self.split().1.schedule_for_agent(slot, Input::Asked(order, None), Duration::ZERO);
                 }
                 WorldAct::Install(node, version) => self.state.nodes[node.index()].version = version,
                 WorldAct::Spare(node) => self.state.nodes[node.index()].crash_after = None,

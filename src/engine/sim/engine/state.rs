@@ -50,6 +50,8 @@ pub(crate) struct State {
     /// External commands and forced timer expiries, each with its target node. They are delivered in list
     /// order, before anything else happens.
     pub(crate) forced: Vec<(NodeId, Input)>,
+    /// The tape index of the user's command that has caused the input being handled. `None` between turns.
+    pub(crate) command: Option<u32>,
     /// The number of turns taken at the current instant.
     pub(crate) turns_at_once: u32,
     /// The indices of the enabled faults that packets pass through, in processing order.
@@ -111,6 +113,7 @@ impl State {
             horizon: setup.horizon,
             front: None,
             forced: Vec::new(),
+            command: None,
             turns_at_once: 0,
             order: Vec::new(),
             slow: Vec::new(),

@@ -233,7 +233,7 @@ impl Engine {
     /// Fires the node's timer with the given index.
     fn timer_runs_out(&mut self, node: NodeId, index: usize) {
         let timer = self.state.nodes[node.index()].timers.remove(index);
-        self.deliver_input(node, Input::Timer(timer.id));
+        self.deliver_input(node, Input::Timer(timer.id, timer.command));
     }
 
     /// Sends a packet into the network as soon as its sender's processor is free.
@@ -378,8 +378,8 @@ impl Engine {
                 let work = work(WorkKind::Receive, bytes, self.trace.codec(message));
                 self.service_by_faults(&work, Some((message, copy)))
             }
-            Input::Timer(_) => self.service_by_faults(&work(WorkKind::Timer, 0, codec), None),
-            Input::Order(_) | Input::Overheard(_) | Input::Asked(_) => {
+            Input::Timer(..) => self.service_by_faults(&work(WorkKind::Timer, 0, codec), None),
+            Input::Order(_) | Input::Overheard(_) | Input::Asked(..) => {
                 self.service_by_faults(&work(WorkKind::Order, 0, codec), None)
             }
         }
@@ -447,7 +447,12 @@ impl Engine {
     /// Runs one turn, in which node `id` handles `input`.
     fn handle_input(&mut self, id: NodeId, input: Input) {
         self.begin_turn();
-        let at = self.state.now;
+        let (at, first) = (self.state.now, self.trace.len());
+        self.state.command = match input {
+            Input::Message { message, .. } => self.trace.command_of_message(message),
+            Input::Timer(_, command) | Input::Asked(_, command) => command,
+            Input::Order(_) | Input::Overheard(_) => None,
+        };
         match input {
             Input::Message { message, from, copy, flipped, .. } => {
                 let bytes = flipped.as_ref().map(|flipped| flipped.payload.as_slice());
@@ -468,7 +473,7 @@ impl Engine {
                     self.record_undecodable(id, message, copy, by);
                 }
             }
-            Input::Timer(timer) => {
+            Input::Timer(timer, _) => {
                 let (kind, word, number) = (EventKind::Timer, &timer.name, Some(timer.nth));
                 if !self.setup.script.has_silent_timers {
                     self.trace.event(NewEvent { kind, node: id, at, message: None, word, number });
@@ -476,13 +481,16 @@ impl Engine {
                 self.run_program(id, &TurnInput::Timer(&timer));
             }
             Input::Overheard(tapped) => self.overhear(id, &tapped),
-            Input::Asked(order) => self.run_program(id, &TurnInput::Order(&order)),
+            Input::Asked(order, _) => self.run_program(id, &TurnInput::Order(&order)),
             Input::Order(index) => {
                 let setup = std::sync::Arc::clone(&self.setup);
                 if let (_, ScriptStep::Order(_, order)) = &setup.script.steps[index as usize] {
                     self.run_program(id, &TurnInput::Order(order));
                 }
             }
+        }
+        if let Some(command) = self.state.command.take() {
+            self.trace.attribute(first as u32, command);
         }
     }
 

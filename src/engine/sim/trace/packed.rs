@@ -17,7 +17,7 @@ macro_rules! packed {
             /// Panics on the trace of a simulated run, whose clocks would be lost.
             #[doc(hidden)]
             pub fn pack(&self, bytes: &mut Vec<u8>) {
-                let Self { names, $($field,)* $($table,)* foreign, cast: _, is_verbatim: _, readings: _, logs: _, branches: _, end_failure: _ } = self;
+                let Self { names, $($field,)* $($table,)* foreign, cast: _, is_verbatim: _, readings: _, logs: _, branches: _, commanded: _, end_failure: _ } = self;
                 foreign.as_ref().expect("only logs are packed").pack(bytes);
                 Codec::Compact.encode(names, bytes);
                 $(Codec::Compact.encode($field, bytes);)*

@@ -106,6 +106,21 @@ impl Trace {
         low as u64
     }
 
+    /// Returns the tape index of the user's command that has caused `event`, through any chain of messages and timers.
+    #[doc(hidden)]
+    pub fn command_of(&self, event: EventId) -> Option<usize> {
+        let place = self.commanded.partition_point(|(events, _)| events.end <= event.0);
+        let (events, command) = self.commanded.get(place)?;
+        events.contains(&event.0).then_some(*command as usize)
+    }
+
+    #[inline]
+    pub(crate) fn command_of_message(&self, message: MessageId) -> Option<u32> {
+        // Most runs have no command, and skip the look-up.
+        self.commanded.first()?;
+        Some(self.command_of(self.sent(message)?)? as u32)
+    }
+
     /// Iterates over all event IDs in order.
     pub fn events(&self) -> impl DoubleEndedIterator<Item = EventId> + Clone + use<> {
         (0..self.mark.events).map(EventId)

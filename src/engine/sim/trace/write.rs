@@ -36,6 +36,7 @@ impl Trace {
             open_notes: Vec::new(),
             readings: Readings::of(clocks),
             turns: TurnTable::default(),
+            commanded: Vec::new(),
             last_of,
             branches: Vec::new(),
             foreign: None,
@@ -66,6 +67,13 @@ impl Trace {
         }
         self.mark.turns += 1;
         self.advance(at);
+    }
+
+    /// Records that the user's command with the tape index `command` has caused the events from `first` on.
+    pub(crate) fn attribute(&mut self, first: u32, command: u32) {
+        if first < self.mark.events && self.commanded.last().is_none_or(|(events, _)| events.end <= first) {
+            self.commanded.push((first..self.mark.events, command));
+        }
     }
 
     /// Advances the trace's current time to `now`, if that is later.
@@ -349,5 +357,6 @@ impl Trace {
         self.readings.truncate(mark.clocks as usize);
         self.names.truncate(self.last_of.len());
         self.turns.truncate(mark.turns as usize);
+        self.commanded.retain(|(events, _)| events.start < mark.events);
     }
 }

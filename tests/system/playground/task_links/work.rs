@@ -259,3 +259,27 @@ fn random_commands_solve_no_task_that_asks_for_a_fault_or_a_setting() {
     }
     assert!(restoring >= 5 && solved.is_empty(), "{restoring}: {solved:?}");
 }
+
+#[test]
+fn command_does_not_displace_a_locked_loss_through_its_retries_or_a_paused_node() {
+    let later = "at 3 s read at B; lose last send \"ask\" at B";
+    for obstacle in ["at 5 ms pause B; at 100 ms resume B", "at 5 ms isolate B; at 200 ms heal"] {
+        let mut student = opened_text(&text(&format!(
+            "protocol: quorum-store\nset: protocol.workload = empty; {obstacle}; {later}\n\
+             shows: Linearizability breaks\nfaults: at most 1 of lose"
+        )));
+        let loss = |model: &Model| {
+            let outcome = protocol::current(model).unwrap().outcome(&model.spec());
+            let (trace, actions) = (outcome.engine().trace(), outcome.engine().tape().actions());
+            let turn = actions.iter().find(|it| matches!(it.act, Act::Drop(_))).expect("a loss").after_turn;
+            (trace.turn_at(turn), trace.messages())
+        };
+        let (time, messages) = loss(&student);
+        let first = student.spec().tape.actions().iter().find(|it| it.after_turn > 0).unwrap().after_turn;
+        student.dispatch(Msg::Seek(first));
+        choose(&mut student, 4, "Read x");
+        student.dispatch(Msg::ToEnd);
+        assert!(loss(&student).1 > messages, "{obstacle}: {}", student.status);
+        assert_eq!(loss(&student).0, time, "{obstacle}");
+    }
+}

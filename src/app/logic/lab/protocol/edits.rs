@@ -1,6 +1,5 @@
 //! The changes that a dot or a message of a protocol's diagram offers.
 
-use lightcone_course::protocols::CommandTurn;
 use lightcone_diagram::defended;
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, TrueTime, WallReading};
 use lightcone_engine::sim::{Act, EventKind, MessageRef, MessageState, Trace};
@@ -241,9 +240,7 @@ pub fn apply(model: &mut Model, edit: &Edit) {
         }
         Edit::Remove(index) => {
             removed_at = remove(&mut schedule, |it| it.index == Some(*index));
-            if let Some(command) = CommandTurn::of(model.engine().tape().actions(), *index) {
-                with_source(model, |source| schedule.detach_from(source.trace, command));
-            }
+            with_source(model, |source| schedule.detach_from(source.trace, *index));
         }
         Edit::Act(..) | Edit::SetClock(..) | Edit::DeliverFirst(_) => {
             let Some(new) = with_source(model, |source| intervention(model, source, edit)).flatten() else {

@@ -8,7 +8,6 @@ mod chain;
 
 use std::ops::ControlFlow;
 
-use lightcone_course::protocols::CommandTurn;
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::{Duration, MessageId, TrueTime, WallReading};
 use lightcone_engine::sim::{Act, Engine, MessageState, Position, Recording, Tape, Trace};
@@ -405,12 +404,12 @@ impl Recorder {
         self.applied.push((index, position.actions));
         self.postpone_repair(intervention);
         if intervention.is_new() {
-            self.added = Some((position, act));
-            if let Some(command) = CommandTurn::of(self.run.engine().tape().actions(), position.actions - 1) {
+            if matches!(act, Act::Order { .. }) {
                 for (_, other) in &mut self.pending {
-                    other.tracked().for_each(|event| event.ignored = Some(command));
+                    other.tracked().for_each(|event| event.ignored = Some(position.actions - 1));
                 }
             }
+            self.added = Some((position, act));
         }
     }
 

@@ -2,7 +2,6 @@
 //!
 //! Links store these types for an inactive action, and so depend on the order of their fields and variants.
 
-use lightcone_course::protocols::CommandTurn;
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, MessageRef, Trace};
 use serde::{Deserialize, Serialize};
@@ -18,9 +17,9 @@ pub(super) struct TrackedEvent {
     in_use: usize,
     #[serde(skip)]
     examined: usize,
-    /// A command that the earlier run lacked. The events that it causes are not the tracked one.
+    /// The tape index of a command that the earlier run lacked. The events that it causes are not the tracked one.
     #[serde(skip)]
-    pub ignored: Option<CommandTurn>,
+    pub ignored: Option<usize>,
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -136,7 +135,7 @@ impl TrackedEvent {
     /// earliest event.
     pub(super) fn find(&mut self, trace: &Trace) -> Option<EventId> {
         let first = std::mem::replace(&mut self.examined, trace.len());
-        let is_ignored = |event| self.ignored.is_some_and(|command| command.has_caused(trace, event));
+        let is_ignored = |event| self.ignored.is_some() && trace.command_of(event) == self.ignored;
         for Description { pattern, matches, .. } in self.descriptions.iter_mut().take(self.in_use) {
             matches
                 .extend(trace.events_from(first).filter(|it| pattern.fits(trace, *it) && !is_ignored(*it)));
@@ -146,11 +145,11 @@ impl TrackedEvent {
     }
 
     /// Stops counting the events that `command` has caused in `trace`. Returns `false` if the tracked event is one.
-    pub(super) fn outlasts(&mut self, trace: &Trace, command: CommandTurn) -> bool {
+    pub(super) fn outlasts(&mut self, trace: &Trace, command: usize) -> bool {
         let mut outlasts = true;
         for Description { pattern, earlier, .. } in &mut self.descriptions {
             let equal = trace.events().filter(|event| pattern.fits(trace, *event));
-            let mut are_caused = equal.map(|event| command.has_caused(trace, event));
+            let mut are_caused = equal.map(|event| trace.command_of(event) == Some(command));
             *earlier = are_caused.by_ref().take(*earlier).filter(|is_caused| !is_caused).count();
             outlasts &= are_caused.next() != Some(true);
         }
