@@ -5,6 +5,7 @@
 mod card_rows;
 mod change;
 pub(crate) mod counterexample;
+pub(crate) mod displaced;
 pub(crate) mod history;
 pub(crate) mod playback;
 pub(crate) mod revision;
@@ -346,6 +347,7 @@ impl Session {
             && self.spec.settings() == spec.settings()
             && *self.engine().tape() == spec.tape
             && self.spec.inactive() == spec.inactive()
+            && displaced::chosen(&self.spec) == displaced::chosen(spec)
     }
 
     /// Replaces the run's notes, which leaves its simulation as it is.

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::RunSpec;
 
-/// What the Lab needs to carry the user's work into a changed run. The Lab encodes each part, and links store them.
+/// The data with which the Lab carries the user's work into a changed run. The Lab encodes each part, and links store them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[doc(hidden)]
 pub struct Notes {
@@ -16,6 +16,8 @@ pub struct Notes {
     pub inactive: Vec<u8>,
     /// The run in which the user last edited the actions. Empty if that is this run.
     pub origin: Vec<u8>,
+    /// The former values of the dials that changes have altered as a side effect. Empty if there are none.
+    pub displaced: Vec<u8>,
 }
 
 /// Notes, and the inputs of the run that they were written for.

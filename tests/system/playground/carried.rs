@@ -3,7 +3,7 @@
 use lightcone_app::hand_in::{Gradebook, Outcome};
 use lightcone_app::lab::protocol::edits::{self, Edit, When};
 use lightcone_app::lab::protocol::{empty, inactive, receive};
-use lightcone_app::lab::{actions, effect, fit, protocol, safeguards, scenario, settings, undo};
+use lightcone_app::lab::{actions, defence, effect, fit, protocol, safeguards, scenario, settings, undo};
 use lightcone_app::protocol_task::{self, Standing};
 use lightcone_app::{Model, Msg, lesson_file, restore, save, task_link};
 use lightcone_course::protocols::{self, Protocol};
@@ -117,9 +117,7 @@ impl Change {
                 ));
             }
         }
-        // Restoring a rule does not take back its companions.
-        let rules =
-            safeguards::all(model).iter().filter(|it| it.companions.is_empty() && it.setting().is_none());
+        let rules = safeguards::all(model).iter().filter(|it| it.setting().is_none());
         let kinds = vec![
             switches.map(|it| Self::Switch(it.id)).collect(),
             values,
@@ -154,27 +152,104 @@ fn check_reversal(id: &str, seed: u64) {
         scenario::choose(&mut model, dice.pick(scenarios).unwrap()).unwrap();
         model.dispatch(Msg::ToEnd);
     }
-    let state = |it: &Model| (it.spec().tape, whole(it).engine().trace().hash(), inactive::names(it));
-    let count = |it: &Model| acts(it).len() + inactive::names(it).len();
     for round in 0..2 {
         (0..2).for_each(|_| act_on_diagram(&mut model, &mut dice));
-        let (before, actions, change) = (state(&model), count(&model), Change::random(&model, &mut dice));
-        let place = format!("{id}, seed {seed}, round {round}, {change:?}");
-        let dials = model.settings().dials;
-        change.make(&mut model, false);
-        assert_eq!(count(&model), actions, "{place}");
-        for mut copy in [visit(&fragment(&model)), restore(&save(&model)).unwrap()] {
-            assert_eq!(state(&copy), state(&model), "{place}");
-            change.make(&mut copy, true);
-            // Fewer replicas also lower the quorums, and a switch removes its defence.
-            if copy.settings().dials.iter().all(|(name, value)| dials.get(name).is_none_or(|it| it == value))
-            {
-                assert_eq!(state(&copy), before, "{place}");
-            } else {
-                assert_eq!((id, count(&copy)), ("quorum-store", actions), "{place}");
-            }
+        let change = Change::random(&model, &mut dice);
+        check_change(&mut model, &change, &format!("{id}, seed {seed}, round {round}"));
+        if let Change::Switch(fault) = change
+            && defence::row(&model, fault).is_some()
+        {
+            defence::choose(&mut model, fault, 1);
+            check_change(&mut model, &change, &format!("{id}, seed {seed}, round {round}, defended"));
         }
     }
+}
+
+/// Makes `change`, and checks that its reverse undoes it, in a copy from the address and in one from the saved session.
+fn check_change(model: &mut Model, change: &Change, place: &str) {
+    let state = |it: &Model| (it.spec().tape, whole(it).engine().trace().hash(), inactive::names(it));
+    let count = |it: &Model| acts(it).len() + inactive::names(it).len();
+    let (before, actions, place) = (state(model), count(model), format!("{place}, {change:?}"));
+    let dials = model.settings().dials;
+    change.make(model, false);
+    assert_eq!(count(model), actions, "{place}");
+    for mut copy in [visit(&fragment(model)), restore(&save(model)).unwrap()] {
+        assert_eq!(state(&copy), state(model), "{place}");
+        change.make(&mut copy, true);
+        assert_eq!(state(&copy), before, "{place}");
+        assert!(dials.iter().all(|(name, value)| copy.settings().dials.get(name) == Some(value)), "{place}");
+    }
+}
+
+fn set(model: &mut Model, name: &'static str, text: &str) -> i64 {
+    let (owner, dial) = model.spec().find_dial(name).unwrap();
+    let value = dial.parse(owner, text).unwrap();
+    model.dispatch(Msg::Dial(name.to_owned(), value));
+    value
+}
+
+fn value(model: &Model, name: &str) -> String {
+    let (owner, dial) = model.spec().find_dial(name).unwrap();
+    dial.write(model.settings().dial(owner, dial))
+}
+
+#[test]
+fn restoring_a_rule_takes_back_its_companion_unless_the_user_has_built_on_it() {
+    const REMEDY: &str = "thruster.remedy";
+    for (id, rule) in [("request-retry", "save-keys"), ("lease", "save-fence"), ("raft", "own-term")] {
+        check_change(&mut opened(id), &Change::Strike(rule), id);
+    }
+    let restored_after = |between: &dyn Fn(&mut Model)| {
+        let mut model = opened("request-retry");
+        safeguards::flip(&mut model, "save-keys");
+        between(&mut model);
+        safeguards::flip(&mut model, "save-keys");
+        (value(&model, REMEDY), protocol::is_unchanged(&model))
+    };
+    let kept = ("keys-in-one-step".to_owned(), false);
+    assert_eq!(restored_after(&|_| {}), ("none".to_owned(), true));
+    assert_eq!(restored_after(&|it| _ = set(it, REMEDY, "keys-in-one-step")), kept);
+    let lose = |model: &mut Model| {
+        let name = message(model, "done");
+        edit(model, &Edit::Message(Act::Drop(name)));
+    };
+    assert_eq!(restored_after(&lose), kept);
+
+    let mut model = opened("raft");
+    for rule in ["own-term", "check-heartbeats", "own-term"] {
+        safeguards::flip(&mut model, rule);
+        assert_eq!(value(&model, "raft.no-op"), "off", "{rule}");
+    }
+    safeguards::flip(&mut model, "check-heartbeats");
+    assert!(protocol::is_unchanged(&model));
+}
+
+#[test]
+fn quorums_return_with_the_replicas_unless_the_user_has_set_them_since() {
+    const REPLICAS: &str = "two-questions.replicas";
+    const QUORUMS: [&str; 2] = ["two-questions.reads", "two-questions.writes"];
+    let mut model = opened("quorum-store");
+    let [three, five] = ["3", "5"].map(|it| set(&mut model, REPLICAS, it));
+    for name in QUORUMS {
+        set(&mut model, name, "four");
+    }
+    check_change(&mut model, &Change::Setting(REPLICAS, [five, three]), "quorums");
+    assert_eq!(QUORUMS.map(|it| value(&model, it)), ["three", "three"]);
+    set(&mut model, QUORUMS[0], "one");
+    edit(&mut model, &Edit::Act(When::Start, Act::Crash(NodeId(1))));
+    set(&mut model, REPLICAS, "5");
+    assert_eq!(QUORUMS.map(|it| value(&model, it)), ["one", "four"]);
+}
+
+#[test]
+fn defence_returns_with_its_fault_until_a_reset() {
+    let mut model = opened(COMMIT);
+    fit::flip(&mut model, "reliable", false);
+    defence::choose(&mut model, "reliable", 2);
+    check_change(&mut model, &Change::Switch("reliable"), "defence");
+    model.dispatch(Msg::Reset);
+    fit::flip(&mut model, "reliable", false);
+    assert!(defence::chosen(&model.spec(), "reliable").is_none());
 }
 
 #[test]

@@ -121,7 +121,7 @@ fn former_dials(model: &Model, run: &RunSpec, fault: &str) -> Option<Dials> {
 /// Returns the run with the dials that `fault` needs after the flip, or `None` if they are invalid.
 fn refitted(model: &mut Model, fault: &str, held: bool) -> Option<RunSpec> {
     let mut settings = model.session.wanted_settings().clone();
-    // Turning a switch on removes its defence, and turning it off starts without one.
+    // Turning a switch on removes its defence, which the rerun brings back when the switch is next turned off.
     defence::remove(&mut settings, fault);
     // The run changes anyway, so it no longer needs the bug with which it was stored.
     settings.dials.remove(STALE_EXPIRY);

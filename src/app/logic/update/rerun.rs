@@ -1,6 +1,7 @@
 //! Reruns the session after its settings change, and updates the view, status and lesson.
 
 use lightcone_analysis::Causality;
+use lightcone_course::scenes::Notes;
 use lightcone_engine::sim::{Settings, Trace};
 use lightcone_words::say;
 
@@ -13,7 +14,7 @@ use crate::logic::queries;
 pub(crate) use crate::state::session::playback::MAX_SYNC_TURNS;
 use crate::state::session::playback::Pace;
 use crate::state::session::schedule::Carried;
-use crate::state::session::{Change, StableSelection};
+use crate::state::session::{Change, StableSelection, displaced};
 use crate::state::view::Selection;
 
 impl Model {
@@ -32,7 +33,10 @@ impl Model {
             self.status = say!("whole.that-cannot-be-done", bad);
             return;
         }
-        spec.clamp_dials();
+        let displaced = displaced::exchange(self.session.spec(), &mut spec, change.dial.as_deref());
+        if self.protocol.is_some() {
+            spec.set_notes(Notes { displaced, ..Notes::default() });
+        }
         if protocol::changes_nodes(self, &spec) {
             return protocol::resize(self, spec, change.says);
         }

@@ -13,7 +13,7 @@ pub fn struck_in(protocol: &Protocol, run: &RunSpec) -> Vec<&'static Safeguard> 
     all.iter().filter(|it| it.is_struck(run) && !is_default(it)).collect()
 }
 
-/// Returns `run` with the `struck` safeguards restored, as *Restore* would make it.
+/// Returns `run` with the `struck` safeguards restored. Their companions stay, so that only the rules differ.
 pub(super) fn restore(protocol: &Protocol, run: &RunSpec, struck: &[&Safeguard]) -> Option<Carried> {
     let restored = struck.iter().try_fold(run.clone(), |run, it| it.restore(&run).ok())?;
     Some(Carrier::of(protocol, run, None).carry(restored))

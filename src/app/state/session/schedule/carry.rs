@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::inactive::{Inactive, InactiveAction};
 use super::{Intervention, Recorded, Schedule, Source, nodes};
+use crate::state::session::displaced;
 
 /// The actions of a run, ready to be applied to changed versions of it.
 pub(crate) struct Carrier {
@@ -70,8 +71,9 @@ impl Carrier {
     }
 
     /// Returns `run` with the user's actions in place of its own. None is deleted: a node's action whose event is gone
-    /// keeps its time, and an action that cannot be applied becomes inactive.
+    /// keeps its time, and an action that cannot be applied becomes inactive. The note of `run` on displaced dials stays.
     pub(crate) fn carry(&self, mut run: RunSpec) -> Carried {
+        let displaced = run.notes().map(|it| it.displaced.clone()).unwrap_or_default();
         let (names, mut notices, mut after) = (nodes::names(&run), Vec::new(), Inactive::of(&self.origin));
         after.disks.clone_from(&self.before.disks);
         if names != self.nodes {
@@ -95,7 +97,7 @@ impl Carrier {
                 Codec::Compact.encode(&StoredOrigin::of(&self.origin), &mut origin);
             }
         }
-        run.set_notes(Notes { inactive: after.encode(), origin });
+        run.set_notes(Notes { inactive: after.encode(), origin, displaced });
         let is_within = |some: &[InactiveAction], all: &[InactiveAction]| {
             some.iter().all(|it| it.is_suffered || all.iter().any(|other| other.is(&it.intervention)))
         };
@@ -108,20 +110,20 @@ impl Schedule {
     /// Returns `run` with these actions, which the user has edited, and the result of recording them. The run's inactive
     /// actions are tried too, and it becomes their origin.
     pub(crate) fn record_edit(mut self, mut run: RunSpec) -> (RunSpec, Recorded) {
-        let mut inactive = Inactive::of(&run);
+        let (mut inactive, displaced) = (Inactive::of(&run), displaced::chosen(&run));
         self.include(&inactive.actions);
         let mut recorded = self.record_all(&run, &inactive.actions, false);
         recorded.missing.extend(returned(&inactive.actions, &recorded.inactive));
         inactive.actions.clone_from(&recorded.inactive);
         run.tape = recorded.tape.clone();
-        run.set_notes(Notes { inactive: inactive.encode(), origin: Vec::new() });
+        run.set_notes(Notes { inactive: inactive.encode(), origin: Vec::new(), displaced });
         (run, recorded)
     }
 
     /// Returns the notes of `run` without its inactive actions.
     pub(crate) fn notes_without_inactive(run: &RunSpec) -> Notes {
         let disks = Inactive { disks: Inactive::of(run).disks, ..Inactive::default() };
-        Notes { inactive: disks.encode(), origin: Vec::new() }
+        Notes { inactive: disks.encode(), origin: Vec::new(), displaced: displaced::chosen(run) }
     }
 }
 
@@ -170,7 +172,7 @@ pub(crate) fn origin_of(run: &RunSpec) -> Option<RunSpec> {
     let mut origin = run.anew();
     origin.set(settings).and_then(|()| origin.check_limits()).ok()?;
     (origin.seed, origin.tape) = (Seed(stored.seed), Tape::new(stored.tape).ok()?);
-    origin.set_notes(Notes { inactive: stored.inactive, origin: Vec::new() });
+    origin.set_notes(Notes { inactive: stored.inactive, ..Notes::default() });
     Some(origin)
 }
 
