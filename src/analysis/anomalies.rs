@@ -28,7 +28,7 @@ impl Backward {
         let sent = trace.cause_elsewhere(event)?;
         let message = trace.message(event)?;
         let (sent_at, received_at) = (trace.wall(sent), trace.wall(event));
-        (received_at < sent_at).then(|| Self {
+        (received_at < sent_at && !trace.is_untimed(sent) && !trace.is_untimed(event)).then(|| Self {
             message,
             sent: (sent, sent_at),
             received: (event, received_at),

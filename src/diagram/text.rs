@@ -147,6 +147,7 @@ impl Sheet<'_> {
         let row: String = cells.into_iter().collect();
         let time = match self.is_outside {
             _ if trace.is_timeless() => trace.line(event).map_or_else(String::new, |line| line.to_string()),
+            _ if trace.is_untimed(event) => String::new(),
             true => trace.at(event).to_string(),
             false => reading(trace.wall(event)),
         };

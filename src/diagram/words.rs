@@ -104,7 +104,7 @@ pub(crate) fn with_details(
         text += &format!("; {} {}", stamps.title, (stamps.of)(event));
     }
     text += &match view.view_as {
-        _ if trace.is_timeless() => String::new(),
+        _ if !trace.has_time(event) => String::new(),
         ViewAs::Outside => say!("event.at", time = moment(trace, trace.at(event))),
         ViewAs::Node(..) => say!("event.clock-shows", time = wall(trace.wall(event))),
     };

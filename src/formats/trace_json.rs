@@ -26,7 +26,7 @@
 //! | Field | Content |
 //! |---|---|
 //! | `log` | `name` (of the execution; may be empty), `now_ns` (the end of the recorded period), `states_wall` (whether the log has wall-clock readings; otherwise `wall_ns` equals `true_ns`), `errors[]` (`line`, `kind`, `says`, as in `lightcone import --json`), `more_errors`, `unread` (`count`, and `lines[]` of `[line, reason or null]`), `gaps` (likewise, for references to missing events), `files[]` (if there are several: `name`, and `before`, the number of lines in the preceding files) |
-//! | `events[]` | where applicable: `line` (in the originally imported file), `suspect` (true), `received` (all messages, if there are several; `message` is the first), `copy` (which duplicate was received, unless it was the original), `fields` (`{name: text}`), `stated` (which of `lamport` and `vector` come from the log; the others are computed from the causes) |
+//! | `events[]` | where applicable: `line` (in the originally imported file), `suspect` (true), `untimed` (true if the log has times only for other events, so that `wall_ns` is an estimate), `received` (all messages, if there are several; `message` is the first), `copy` (which duplicate was received, unless it was the original), `fields` (`{name: text}`), `stated` (which of `lamport` and `vector` come from the log; the others are computed from the causes) |
 //!
 //! A record includes neither the text of the imported file nor its other executions. A re-imported run keeps
 //! what happened, but loses its inputs, link table and claims. After re-import, fate entries with the same

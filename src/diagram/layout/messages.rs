@@ -440,7 +440,7 @@ impl PictureBuilder<'_> {
             None => String::new(),
         };
         let at = |event: EventId| match self.is_outside() {
-            _ if trace.is_timeless() => String::new(),
+            _ if !trace.has_time(event) => String::new(),
             true => format!(" {}", say!("arrow.at", time = words::moment(trace, trace.at(event)))),
             false => format!(" {}", say!("arrow.at", time = words::wall(trace.wall(event)))),
         };

@@ -77,6 +77,8 @@ struct EventRow<'a> {
     line: Option<u32>,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     suspect: bool,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    untimed: bool,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     received: Vec<MessageId>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -124,6 +126,7 @@ impl Serialize for Events<'_> {
                 label: trace.label(id),
                 line: trace.line(id),
                 suspect: trace.is_suspect(id),
+                untimed: trace.is_untimed(id),
                 received: several_received(trace, id),
                 copy: Some(trace.received_copy(id)).filter(|&copy| copy > 0 && trace.is_of_log()),
                 stated: trace.stated_clocks(id).map(|stated| match (stated.lamport, stated.vector) {

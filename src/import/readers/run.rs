@@ -268,7 +268,7 @@ impl<'a> Reader<'a> {
             kind,
             node: NodeId(event.node),
             at: TrueTime(event.true_ns),
-            wall: self.states_wall.then_some(WallReading(event.wall_ns)),
+            wall: (self.states_wall && !event.untimed).then_some(WallReading(event.wall_ns)),
             line: event.line,
             text: &event.label,
             is_suspect: event.suspect,

@@ -88,3 +88,16 @@ fn a_receive_that_also_sends_leads_to_its_message() {
     };
     assert_eq!((message.from.as_str(), message.journey.len()), ("elm", 2));
 }
+
+#[test]
+fn an_event_without_a_time_shows_none_although_others_have_one() {
+    let log = [
+        r#"{"host":"ash","clock":{"ash":1},"time":"2024-03-05 10:00:01","event":"send ping"}"#,
+        r#"{"host":"elm","clock":{"ash":1,"elm":1},"event":"receive ping"}"#,
+        r#"{"host":"elm","clock":{"ash":1,"elm":2},"time":"2024-03-05 10:00:09","event":"works"}"#,
+    ];
+    let mut model = opened(&log.join("\n"));
+    assert_eq!([0, 1, 2].map(|it| event(&mut model, it).readings.len()), [1, 0, 1]);
+    let journey = event(&mut model, 1).message.expect("a receive").journey;
+    assert_eq!(Vec::from_iter(journey.iter().map(|step| step.time.is_empty())), [false, true]);
+}

@@ -190,7 +190,7 @@ fn readings(model: &Model, event: EventId) -> Vec<(&'static str, String)> {
     let mut readings = Vec::new();
     if trace.is_of_log() {
         // A log has no true time, and may not even have its hosts' wall-clock times.
-        let own = (!trace.is_timeless()).then(|| (say!("inspector.wall-clock"), reading(model, wall)));
+        let own = trace.has_time(event).then(|| (say!("inspector.wall-clock"), reading(model, wall)));
         return own.into_iter().collect();
     }
     if model.view.view_as == ViewAs::Outside {

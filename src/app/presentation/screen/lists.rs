@@ -70,6 +70,7 @@ pub fn events(model: &Model, first: usize, max: usize) -> Table {
             event,
             name: event_name(model, event),
             time: match model.view.view_as {
+                _ if !trace.has_time(event) => String::new(),
                 ViewAs::Outside => reading(model, trace.at(event).0 as i64),
                 ViewAs::Node(..) => reading(model, trace.wall(event).0),
             },

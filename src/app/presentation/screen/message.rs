@@ -140,7 +140,8 @@ fn journey(model: &Model, eyes: &Eyes, message: MessageId) -> Vec<Journey> {
     let knows_times = eyes.are_outside() && has_true_times(trace, message);
     let time = |nanos: i64| if trace.is_timeless() { String::new() } else { reading(model, nanos) };
     let at_node = |event: EventId, node: NodeId, what: String| {
-        let time = time(if knows_times { trace.at(event).0 as i64 } else { trace.wall(event).0 });
+        let nanos = if knows_times { trace.at(event).0 as i64 } else { trace.wall(event).0 };
+        let time = if trace.has_time(event) { time(nanos) } else { String::new() };
         let (place, who) = (trace.shown_name(node).to_owned(), trace.shown_name(node).to_owned());
         (trace.at(event), Journey { place, time, who, what, outcome: Outcome::Onward })
     };

@@ -63,6 +63,8 @@ pub(super) struct LogData {
     lines: Column<u32>,
     /// The wall-clock reading of each event. Empty if the log records none.
     walls: Column<i64>,
+    /// The events whose entry in `walls` is an estimate, because the log has readings only for others, in order.
+    untimed: Vec<EventId>,
     /// The extra messages of events that received several at once, in event order. Each event's first message
     /// is stored elsewhere. `more_up_to` holds the index at which each event's entries end.
     more: Vec<MessageId>,
@@ -84,8 +86,8 @@ impl Packed for (EventId, u16, u32) {}
 impl LogData {
     /// Serialises the log data and appends it to `bytes`.
     pub(super) fn pack(&self, bytes: &mut Vec<u8>) {
-        let Self { lines, walls, more, more_up_to, suspects, clocks, counts, fields, values } = self;
-        Codec::Compact.encode(&(more, suspects, clocks, counts, fields), bytes);
+        let Self { lines, walls, untimed, more, more_up_to, suspects, clocks, counts, fields, values } = self;
+        Codec::Compact.encode(&(untimed, more, suspects, clocks, counts, fields), bytes);
         lines.pack(bytes);
         walls.pack(bytes);
         more_up_to.pack(bytes);
@@ -94,10 +96,10 @@ impl LogData {
 
     /// Deserialises data written by [`Self::pack`] from the front of `bytes`.
     pub(super) fn unpack(bytes: &mut &[u8]) -> Option<Self> {
-        let (more, suspects, clocks, counts, fields) = take(bytes)?;
+        let (untimed, more, suspects, clocks, counts, fields) = take(bytes)?;
         let (lines, walls) = (Column::unpack(bytes)?, Column::unpack(bytes)?);
         let (more_up_to, values) = (Column::unpack(bytes)?, Column::unpack(bytes)?);
-        Some(Self { lines, walls, more, more_up_to, suspects, clocks, counts, fields, values })
+        Some(Self { lines, walls, untimed, more, more_up_to, suspects, clocks, counts, fields, values })
     }
 
     /// Returns all but the first of the messages that `event` received. An event in an imported log can
@@ -225,6 +227,18 @@ impl Trace {
         self.is_of_log() && !self.states_walls()
     }
 
+    /// Returns whether `event` comes from a log that has times, but none for this event.
+    #[doc(hidden)]
+    pub fn is_untimed(&self, event: EventId) -> bool {
+        self.foreign.as_ref().is_some_and(|foreign| foreign.untimed.binary_search(&event).is_ok())
+    }
+
+    /// Returns whether the time of `event` may be shown. Otherwise it only places the event on the axis.
+    #[doc(hidden)]
+    pub fn has_time(&self, event: EventId) -> bool {
+        !self.is_timeless() && !self.is_untimed(event)
+    }
+
     /// Returns whether a log event sends a message to, or receives one from, a party that is not a node of
     /// the trace.
     #[doc(hidden)]
@@ -280,10 +294,12 @@ impl Trace {
             // If the log has readings for only some events, the others get their true time.
             while foreign.walls.len() < id as usize {
                 let before = self.events.at(foreign.walls.len());
+                foreign.untimed.push(EventId(foreign.walls.len() as u32));
                 foreign.walls.push(before as i64);
             }
             foreign.walls.push(wall.0);
         } else if !foreign.walls.is_empty() {
+            foreign.untimed.push(EventId(id));
             foreign.walls.push(event.at.0 as i64);
         }
         if event.is_suspect {

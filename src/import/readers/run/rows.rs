@@ -37,6 +37,8 @@ pub(super) struct Event<'a> {
     #[serde(default)]
     pub(super) suspect: bool,
     #[serde(default)]
+    pub(super) untimed: bool,
+    #[serde(default)]
     received: Vec<u32>,
     pub(super) copy: Option<u16>,
     lamport: Option<u32>,

@@ -14,6 +14,7 @@ impl Diagram {
     /// Builds the first toolbar: the title, the axis selector, and the search, cut, lanes and table buttons.
     pub(super) fn head(self) -> El {
         let axis = self.page.part(|model| (drawn_axis(model), model.view.view_as != ViewAs::Outside));
+        let is_timeless = self.page.part(|model| model.trace().is_timeless());
         let segment = |(value, name): (Axis, &'static str)| {
             let input = el("input")
                 .attrs(&[("type", "radio"), ("name", "axis")])
@@ -21,7 +22,11 @@ impl Diagram {
                 // A node cannot observe true time.
                 .has_by("disabled", move || axis.get().1 && value == Axis::TrueTime)
                 .on("change", move |_: web_sys::Event| self.page.send(Msg::Axis(value)));
-            el("label").child(input).text(translate(name))
+            let label = move || match value {
+                Axis::TrueTime if is_timeless.get() => say!("diagram.axis-order").to_owned(),
+                _ => translate(name).to_owned(),
+            };
+            el("label").child(input).child(el("span").text_by(label))
         };
         let axes = el("fieldset").class("segments").attr("aria-label", say!("diagram.horizontal-axis"));
         let table = button("chip", move || self.page.arrange(PageMsg::Toggle(Panel::Table)))
