@@ -535,7 +535,7 @@ fn describe(sheet: &PictureBuilder<'_>) -> String {
             " {}",
             say!(
                 "summary.selected",
-                event = words::dot_name(source.trace, sheet.dots(), event),
+                event = words::dot_name(source.trace, sheet.dots(), sheet.view.hidden_by_lesson(), event),
                 past = counts.past,
                 future = counts.future,
                 concurrent = counts.concurrent
@@ -549,7 +549,8 @@ fn describe(sheet: &PictureBuilder<'_>) -> String {
                 Relation::After => say!("summary.after"),
                 Relation::Concurrent => say!("summary.concurrent"),
             };
-            text += &format!(" {} {how}.", words::dot_name(source.trace, sheet.dots(), second));
+            let name = words::dot_name(source.trace, sheet.dots(), sheet.view.hidden_by_lesson(), second);
+            text += &format!(" {name} {how}.");
         }
     }
     text

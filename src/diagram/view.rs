@@ -346,6 +346,11 @@ impl View {
         }
     }
 
+    /// Returns the labels of the events that a lesson hides. Its names, counts and causal paths leave those out.
+    pub(crate) fn hidden_by_lesson(&self) -> &[String] {
+        if self.is_brief { &self.without } else { &[] }
+    }
+
     /// Returns the effective axis. A node cannot read true time, so its point of view uses wall clocks
     /// instead.
     pub fn drawn_axis(&self) -> Axis {

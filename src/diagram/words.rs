@@ -10,6 +10,7 @@ use lightcone_words::{say, translate};
 
 use crate::defended::{self, Rejection};
 use crate::kit::chip;
+use crate::look::is_left_out;
 use crate::source::Source;
 use crate::theme::Tone;
 use crate::view::{Sight, View, ViewAs};
@@ -19,13 +20,18 @@ pub fn event_name(trace: &Trace, event: EventId) -> String {
     format!("{} · {}", trace.shown_name(trace.node(event)), trace.own_count(event))
 }
 
-/// Like [`event_name`], but numbers only the node's `dots`, if given. An event without a dot has no number.
-pub fn dot_name(trace: &Trace, dots: Option<&Dots>, event: EventId) -> String {
+/// Like [`event_name`], but numbers only the node's `dots` if given, and otherwise the events that are not `hidden`. Any
+/// other event has no number.
+pub fn dot_name(trace: &Trace, dots: Option<&Dots>, hidden: &[String], event: EventId) -> String {
     let node = trace.shown_name(trace.node(event));
     match dots.map(|dots| dots.get(event)) {
-        None => event_name(trace, event),
+        None if hidden.is_empty() => event_name(trace, event),
+        None if !is_left_out(trace, hidden, event) => {
+            let lane = std::iter::successors(Some(event), |it| trace.previous(*it));
+            format!("{node} · {}", lane.filter(|it| !is_left_out(trace, hidden, *it)).count())
+        }
         Some(Some(dot)) => format!("{node} · {}", dot.number()),
-        Some(None) => say!("event.hidden-name", node),
+        None | Some(None) => say!("event.hidden-name", node),
     }
 }
 
@@ -100,7 +106,9 @@ pub(crate) fn with_details(
     relation: Option<Relation>,
 ) -> String {
     let trace = source.trace;
-    if let Some(stamps) = source.stamps {
+    // A timestamp counts hidden events too, so a lesson that hides some gives it only where it is drawn.
+    if let Some(stamps) = source.stamps.filter(|_| view.hidden_by_lesson().is_empty() || view.shows("stamps"))
+    {
         text += &format!("; {} {}", stamps.title, (stamps.of)(event));
     }
     text += &match view.view_as {

@@ -300,6 +300,10 @@ fn the_causal_future_does_not_follow_a_message_that_the_lesson_hides() {
     let starts = picture.bands.iter().filter(|it| it.kind == diagram::BandKind::Future).map(|it| it.at.x);
     let arrival = picture.dots.iter().find(|dot| dot.event == read).expect("a dot").at.x;
     assert!((starts.fold(0.0, f64::max) - arrival).abs() < 1.0);
+
+    // Only the two letters are shown, each with its send and its receive.
+    assert_eq!(screen::event_name(&model, read), "Bob · 2");
+    assert_eq!(screen::Eyes::of(&model).cones(&model, sent), (0, 2, 1));
 }
 
 #[test]

@@ -313,7 +313,8 @@ impl PictureBuilder<'_> {
     /// Describes `event` for screen readers. In the Lab, a local event's label says what the node does.
     fn describe_event(&self, event: EventId) -> String {
         let trace = self.source.trace;
-        let (name, label) = (words::dot_name(trace, self.dots(), event), trace.spoken_label(event));
+        let name = words::dot_name(trace, self.dots(), self.view.hidden_by_lesson(), event);
+        let label = trace.spoken_label(event);
         let opening = if self.dots().is_some() && trace.kind(event) == EventKind::Local && !label.is_empty() {
             let command = self.staging.spotlight.as_ref().and_then(|light| light.commands.get(&event));
             format!("{name}: {}", command.unwrap_or(&label))

@@ -42,9 +42,9 @@ impl SelectionCones {
     pub(super) fn of(source: &Source<'_>, view: &View, dots: Option<&Dots>, event: EventId) -> Option<Self> {
         let Some(dots) = dots else {
             let is_shown = |received| !is_left_out(source.trace, &view.without, received);
-            let (past, future) = match view.is_brief && !view.without.is_empty() {
-                true => partial::shown_cones(source.trace, event, &is_shown),
-                false => (source.causality.past(event), source.causality.future(event)),
+            let (past, future) = match view.hidden_by_lesson() {
+                [] => (source.causality.past(event), source.causality.future(event)),
+                _ => partial::shown_cones(source.trace, event, &is_shown),
             };
             return Some(Self { event, last: event, past, future });
         };

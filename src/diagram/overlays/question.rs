@@ -86,7 +86,8 @@ fn ring(sheet: &mut PictureBuilder<'_>, event: EventId) {
     let at = spot.at;
     sheet.block(at, radius);
     let circle = Shape::Circle { at: sheet.frame.turned(at), radius };
-    let says = say!("summary.asked-event", event = words::event_name(sheet.source.trace, event));
+    let name = words::dot_name(sheet.source.trace, None, sheet.view.hidden_by_lesson(), event);
+    let says = say!("summary.asked-event", event = name);
     add(sheet, Figure::new("asked", "ring", Tone::Accent).with(circle, Style::line(Tone::Accent, 3.0)), says);
 }
 

@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
-use lightcone_analysis::Relation;
 use lightcone_analysis::dots::{Dot, Dots};
+use lightcone_analysis::{Cone, Relation, partial};
+use lightcone_diagram::is_left_out;
 use lightcone_engine::base::EventId;
 use lightcone_words::say;
 
@@ -19,6 +20,19 @@ pub(crate) fn of(model: &Model) -> Option<Arc<Dots>> {
         return None;
     }
     Projection::of(model).map(|projection| projection.dots)
+}
+
+/// Returns the labels of the events that the lesson on screen hides. Names, counts and causal paths leave those out.
+pub(crate) fn hidden_by_lesson(model: &Model) -> &[String] {
+    if model.is_guided() && !model.features().is_standalone { model.hidden_labels() } else { &[] }
+}
+
+/// Returns the causal past and future of `event`, as the diagram shows them unless it groups events into dots.
+pub(crate) fn cones(model: &Model, event: EventId) -> (Cone, Cone) {
+    match hidden_by_lesson(model) {
+        [] => (model.causality().past(event), model.causality().future(event)),
+        hidden => partial::shown_cones(model.trace(), event, &|it| !is_left_out(model.trace(), hidden, it)),
+    }
 }
 
 /// Returns whether the diagram groups events into dots.
@@ -47,8 +61,19 @@ pub(crate) fn relation(
 ) -> Option<Relation> {
     match dots {
         Some(dots) => dots.relation(first, second),
-        None => Some(model.causality().relation(first, second)),
+        None => Some(match model.causality().relation(first, second) {
+            Relation::Before | Relation::After if !has_shown_path(model, first, second) => {
+                Relation::Concurrent
+            }
+            relation => relation,
+        }),
     }
+}
+
+/// Returns whether two events that are causally ordered remain so without the messages that a lesson hides.
+fn has_shown_path(model: &Model, one: EventId, other: EventId) -> bool {
+    hidden_by_lesson(model).is_empty()
+        || cones(model, one.max(other)).0.contains(model.trace(), one.min(other))
 }
 
 /// Selects the dot of `event`, and compares it with the dot that was selected before, if any.

@@ -5,6 +5,7 @@
 //! [`lightcone_engine::sim::EventKind::is_noticed`]. Must not depend on where the events are shown.
 
 use lightcone_analysis::{Causality, Cone};
+use lightcone_diagram::is_left_out;
 use lightcone_engine::base::{EventId, MessageId, NodeId};
 use lightcone_engine::sim::Trace;
 
@@ -105,12 +106,22 @@ impl Eyes {
     }
 
     /// Counts the visible events that are in the causal past of `event`, in its future, and concurrent with
-    /// it. In a protocol or a drawing, counts the diagram's dots instead, unless the event is hidden.
+    /// it. In a protocol or a drawing, counts the diagram's dots instead, unless the event is hidden. In a lesson,
+    /// counts only the events that the step shows.
     pub fn cones(&self, model: &Model, event: EventId) -> (usize, usize, usize) {
         if let Some(dots) = dots::of(model)
             && let Some(dot) = dots.get(event)
         {
             return dots.count(dot, &|other| self.see(model, other));
+        }
+        let (trace, hidden, (past, future)) =
+            (model.trace(), dots::hidden_by_lesson(model), dots::cones(model, event));
+        if !hidden.is_empty() {
+            let is_shown =
+                |it: &EventId| *it != event && self.see(model, *it) && !is_left_out(trace, hidden, *it);
+            let shown = Vec::from_iter(trace.events().filter(is_shown));
+            let count = |cone: &Cone| shown.iter().filter(|it| cone.contains(trace, **it)).count();
+            return (count(&past), count(&future), shown.len() - count(&past) - count(&future));
         }
         let count = |cone: Cone| -> usize {
             if self.are_outside() {
@@ -122,7 +133,7 @@ impl Eyes {
             reached
                 - self.unnoticed(model.trace()).filter(|&other| cone.contains(model.trace(), other)).count()
         };
-        let (past, future) = (count(model.causality().past(event)), count(model.causality().future(event)));
+        let (past, future) = (count(past), count(future));
         (past, future, self.count(model).saturating_sub(past + future + 1))
     }
 }

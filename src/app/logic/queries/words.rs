@@ -53,7 +53,12 @@ pub(crate) fn signed_seconds(nanos: i64) -> String {
 
 /// Returns an event's display name, such as `S23 · 3`. If the diagram has dots, the number counts those.
 pub fn event_name(model: &Model, event: EventId) -> String {
-    lightcone_diagram::words::dot_name(model.trace(), dots::of(model).as_deref(), event)
+    lightcone_diagram::words::dot_name(
+        model.trace(),
+        dots::of(model).as_deref(),
+        dots::hidden_by_lesson(model),
+        event,
+    )
 }
 
 /// Returns a screen-reader description of an event that the diagram is too crowded to draw. It gives the
