@@ -10,8 +10,8 @@ mod side;
 
 use std::sync::Arc;
 
-use lightcone_course::scenes::Verdict;
-use lightcone_engine::base::NodeId;
+use lightcone_course::scenes::{Verdict, struck};
+use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::Position;
 use lightcone_words::{say, translate};
 
@@ -140,8 +140,10 @@ impl PinnedRun {
         if is_withheld(model) {
             return None;
         }
-        let mut pinned =
-            cached.filter(|it| Arc::ptr_eq(&it.spec, spec)).or_else(|| Self::start(model, spec))?;
+        let end = earliest_end(model, spec);
+        let has_end = |it: &Self| it.model.protocol.as_ref().is_some_and(|open| open.earliest_end == end);
+        let cached = cached.filter(|it| Arc::ptr_eq(&it.spec, spec) && has_end(it));
+        let mut pinned = cached.or_else(|| Self::start(model, spec, end))?;
         pinned.copy_view(model);
         // A run that was ordered by hand is compared as far as the user took it, while the current one is held too.
         let is_held = protocol::hold::is_held(model);
@@ -152,16 +154,22 @@ impl PinnedRun {
         Some(pinned)
     }
 
-    fn start(current: &Model, spec: &Arc<ComparedRunSpec>) -> Option<Self> {
+    fn start(current: &Model, spec: &Arc<ComparedRunSpec>, earliest_end: TrueTime) -> Option<Self> {
         let mut model = Model::of(spec.of.run(current.session.spec())?, View::default());
         let other = current.protocol.as_ref()?;
-        let mut open = OpenProtocol { is_pinned: true, ..OpenProtocol::new(Arc::clone(&other.protocol)) };
+        let mut open =
+            OpenProtocol { is_pinned: true, earliest_end, ..OpenProtocol::new(Arc::clone(&other.protocol)) };
         if is_current(current) {
             open.copy_simulations(other, current.revision(), model.revision());
         }
         model.protocol = Some(open);
         protocol::show_outcome(&mut model);
         Some(Self { spec: Arc::clone(spec), model, follows_hold: false, difference: None, names: None })
+    }
+
+    /// Returns the time at which the pinned run stops.
+    pub fn end(&self) -> Option<TrueTime> {
+        protocol::end(&self.model)
     }
 
     /// Returns the [`protocol::passes`] over the pinned run.
@@ -224,6 +232,15 @@ impl PinnedRun {
             suggestions: if is_same { suggestions(current) } else { Vec::new() },
         }
     }
+}
+
+/// Returns the time up to which the `pinned` run is shown at least. If it has a rule that the `current` run lacks, it lasts
+/// as long as that run, to show what the rule does then.
+fn earliest_end(current: &Model, pinned: &ComparedRunSpec) -> TrueTime {
+    let ComparedRunSource::Scene { settings, .. } = &pinned.of else { return TrueTime::ZERO };
+    let is_only_below = |id: &String| !settings.dials.contains_key(&struck::dial_name(id));
+    let lacks_rule = current.session.spec().struck().iter().any(is_only_below) && !is_current(current);
+    lacks_rule.then(|| protocol::end(current)).flatten().unwrap_or_default()
 }
 
 fn heading(model: &Model, name: String) -> Heading {

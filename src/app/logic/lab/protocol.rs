@@ -202,7 +202,7 @@ fn timeline(model: &Model) -> Option<Arc<Timeline>> {
     cached.take_if(|(revision, _)| *revision != model.revision());
     let simulate = || {
         open.count_pass();
-        let mut timeline = Timeline::of(&open.protocol, model.spec());
+        let mut timeline = Timeline::of(&open.protocol, model.spec(), open.earliest_end);
         if scenario::active(model).is_some() {
             timeline.end = timeline.end + SCENARIO_MARGIN;
         }

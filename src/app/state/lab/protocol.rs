@@ -86,6 +86,8 @@ pub(crate) struct OpenProtocol {
     pub(crate) passes: Cell<usize>,
     /// Whether this is a pinned run, about which no sentence is shown.
     pub(crate) is_pinned: bool,
+    /// The time up to which a pinned run continues although it has settled.
+    pub(crate) earliest_end: TrueTime,
     /// The real time that playback takes from one visible step to the next.
     pub(crate) interval: Duration,
     /// The turn at which playback pauses, or `None` if it continues to the end.
@@ -115,6 +117,7 @@ impl OpenProtocol {
             protected: RefCell::default(),
             passes: Cell::new(0),
             is_pinned: false,
+            earliest_end: TrueTime::ZERO,
             interval: MAX_INTERVAL,
             pause_at: None,
             hold: Duration::ZERO,

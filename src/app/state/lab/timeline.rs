@@ -33,8 +33,8 @@ pub(crate) struct Timeline {
 }
 
 impl Timeline {
-    pub(crate) fn of(protocol: &Protocol, run: RunSpec) -> Self {
-        let mut end = protocol.end(&run);
+    pub(crate) fn of(protocol: &Protocol, run: RunSpec, earliest_end: TrueTime) -> Self {
+        let mut end = protocol.end(&run).max(earliest_end);
         let recording = record_past(&run, end);
         let whole = Arc::new(recording.engine().trace().clone());
         let hold = Hold::of(&run, &whole);

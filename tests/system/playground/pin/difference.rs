@@ -1,6 +1,7 @@
 //! Tests the first difference between a pinned run and the current one, and the sentence about it.
 
 use expect_test::expect;
+use lightcone_app::lab::pin::PinnedRun;
 use lightcone_app::lab::protocol::edits::{self, Edit};
 use lightcone_app::lab::{defence, fit, safeguards};
 use lightcone_app::{Model, Msg, NetworkMsg};
@@ -180,6 +181,15 @@ fn difference_may_lie_only_in_the_state() {
     safeguards::flip(&mut model, "fastest");
     settle(&mut model);
     expect!["1.9 s: Client receives “Reply 1100 1500 1600” from Server, but afterwards “estimate” is 300 above and 200 below."].assert_eq(&sentence(&model));
+}
+
+#[test]
+fn run_with_the_rule_lasts_until_the_step_that_the_rule_is_about() {
+    let mut model = visit("#home/ntp/scenario=without-fastest");
+    safeguards::compare(&mut model);
+    let trace = model.trace();
+    let sample = trace.events().rfind(|it| trace.label_word(*it).starts_with("Reply")).unwrap();
+    assert!(PinnedRun::of(&model, None).unwrap().end() >= Some(trace.at(sample)));
 }
 
 #[test]
