@@ -18,7 +18,7 @@ use lightcone_formats::notation::source::from_run;
 use self::solved::Solved;
 use crate::kit::dom;
 use crate::kit::double_tap::once;
-use crate::kit::el::{El, button, el};
+use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::shell::host::Host;
@@ -46,6 +46,8 @@ pub(crate) fn to_kind(kind: Kind) -> El {
 
 fn with_problem(host: Host, address: Address, title: El) -> El {
     let solved = RwSignal::new(Solved::of(address.kind));
+    let shared = Solved::shared(address.kind);
+    follow(move || solved.set(shared.with(|_| Solved::of(address.kind))));
     let is_solved = move || solved.with_untracked(|solved| solved.has(address));
     let (attempt, saved) = unfinished::resume(address.problem(), &address.path());
     if is_solved() && attempt.with_untracked(|it| it.problem.mark(&it.answer).is_ok()) {

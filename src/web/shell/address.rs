@@ -173,9 +173,9 @@ pub(crate) fn go(fragment: &str) {
 }
 
 /// Updates the URL to `wanted`, the route of the screen being shown. `now` is the route that the URL
-/// currently holds. Does nothing if the user has navigated and that has not been handled yet.
+/// currently holds.
 pub(crate) fn write_screen(now: &Route, wanted: &Route) {
-    if !has_changed() && now != wanted && (now, wanted) != (&Route::Start, &Route::Front) {
+    if now != wanted && (now, wanted) != (&Route::Start, &Route::Front) {
         // Editing a linked figure removes it from the URL, so that a reload shows the edit. Neither that, nor
         // a puzzle's moves, nor the choice of the first puzzle adds a history entry.
         let is_same_entry =
@@ -198,8 +198,12 @@ pub(crate) fn borrowed() -> Option<(String, String)> {
 }
 
 /// Writes `route` to the current history entry, or pushes a new one. An iframe never pushes, because it
-/// shares its history with the host page.
+/// shares its history with the host page. Does nothing if the user has navigated and `hashchange` has not fired yet,
+/// because the listener would then open `route` instead.
 pub(crate) fn write(route: &Route, is_same_entry: bool) {
+    if has_changed() {
+        return;
+    }
     let Ok(history) = window().history() else { return };
     let address = full_url(&of(route));
     let _ = match is_same_entry || frame::is_framed() {

@@ -56,11 +56,11 @@ fn programming() -> El {
 }
 
 fn tile(kind: Kind) -> El {
-    let solved = Solved::of(kind);
+    let solved = Solved::shared(kind);
     let picture = svg::write(&paper(&Problem::generate(kind, Size::Small, SEED), true, WIDTH), Theme::Page);
-    link(Some(solved.offer())).children([
+    link(Some(solved.with_untracked(Solved::offer))).children([
         el("div").attr("aria-hidden", "true").html(&picture),
         el("h3").text(kind.title()),
-        solved.view(),
+        el("span").shows(move || vec![solved.with(Solved::view)]),
     ])
 }

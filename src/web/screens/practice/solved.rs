@@ -11,6 +11,7 @@ use lightcone_app::storage_keys::{Family, PRACTISED, REVEALED, TRIED};
 
 use super::problem::OnChecked;
 use crate::kit::el::{El, el, follow};
+use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::storage;
 use crate::kit::words::say;
@@ -23,6 +24,7 @@ const DOTS: usize = 3;
 const MAX_SEED: u64 = 9_999;
 
 /// The record of solved practice problems of one kind.
+#[derive(PartialEq, Eq)]
 pub(super) struct Solved {
     kind: Kind,
     /// The solved problems, each as `SEED/SIZE` or, for construction problems, as a level number.
@@ -124,6 +126,14 @@ impl Solved {
             stored.split_whitespace().map(str::to_owned).collect()
         };
         Self { kind, entries: list(&PRACTISED), tries: list(&TRIED) }
+    }
+
+    /// Like [`Self::of`], but follows what other tabs solve.
+    pub(super) fn shared(kind: Kind) -> Memo<Self> {
+        Memo::new(move || {
+            storage::track_other_tabs();
+            Self::of(kind)
+        })
     }
 
     pub(super) fn has(&self, address: Address) -> bool {
