@@ -93,7 +93,7 @@ impl ProtocolReport {
         writeln!(out, "link {}", route.to_fragment())
     }
 
-    /// Writes `object`, the run as one line of JSON, with the additional fields `protocol` and `properties`.
+    /// Writes `object`, the run as one line of JSON, with the additional fields `protocol`, `properties` and `disks_note`.
     pub(super) fn write_json(
         &self,
         object: &[u8],
@@ -114,7 +114,9 @@ impl ProtocolReport {
         let id = Value::from(self.protocol.heading.id);
         let properties: Value = self.properties(run, engine).iter().map(row).collect();
         out.write_all(object.trim_suffix(b"}\n"))?;
-        writeln!(Escaping(out), ",\"protocol\":{id},\"properties\":{properties}}}")
+        let note = disks::note_on(&self.protocol, run, false).map(Value::from);
+        let note = note.map(|note| format!(",\"disks_note\":{note}")).unwrap_or_default();
+        writeln!(Escaping(out), ",\"protocol\":{id},\"properties\":{properties}{note}}}")
     }
 }
 

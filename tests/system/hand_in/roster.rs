@@ -320,3 +320,16 @@ fn student_numbers_are_found_in_the_named_column() {
         assert!(fill(&roster, &files, NEW).expect("grades").csv.ends_with(",20.00\n"));
     }
 }
+
+#[test]
+fn csv_files_of_the_page_name_no_option_of_the_command_line() {
+    let mut book = lightcone_app::hand_in::Gradebook::default();
+    let why = "it is damaged (--encoding on the command line)";
+    book.add("ada.txt".to_owned(), Err(why.to_owned()));
+    for is_in_page in [false, true] {
+        book.is_in_page = is_in_page;
+        for csv in [book.csv(), book.module_csv()] {
+            assert!(csv.contains("it is damaged") && csv.contains("--encoding") != is_in_page, "{csv}");
+        }
+    }
+}

@@ -287,3 +287,17 @@ fn pinned_run_is_named_by_its_disks() {
     let headings = format!("{:?}", PinnedRun::of(&model, None).unwrap().summary(&model).headings);
     assert!(headings.contains("Log of Vega: empty") && headings.contains("Log of Vega: 1 2"), "{headings}");
 }
+
+#[test]
+fn json_of_a_run_has_the_note_on_edited_disks() {
+    let note = |dials: &[&str]| {
+        let (mut out, mut err) = (Vec::new(), Vec::new());
+        let arguments = [&["lightcone", "run", "raft-protocol", "--json"], dials].concat();
+        assert_eq!(lightcone_cli::answer(&[], arguments, &mut out, &mut err), 0);
+        let run: serde_json::Value = serde_json::from_slice(&out).unwrap();
+        run.get("disks_note").map(ToString::to_string)
+    };
+    assert_eq!(note(&[]), None);
+    let falling = note(&["--dial", "start.S1.log=2 1", "--dial", "start.S1.term=2"]).unwrap();
+    assert!(falling.contains("Terms never fall along a log"), "{falling}");
+}

@@ -104,6 +104,8 @@ pub struct Gradebook {
     pub(crate) tasks: usize,
     pub(crate) tallies: Vec<Tally>,
     pub(crate) skipped: Vec<String>,
+    /// Whether the problems of the rows, also in CSV files, omit the options of the command line.
+    pub is_in_page: bool,
 }
 
 impl Gradebook {

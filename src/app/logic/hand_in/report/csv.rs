@@ -80,6 +80,15 @@ impl Gradebook {
     }
 
     fn problem_naming(&self, row: &Row, list: &dyn Fn(&[&str]) -> String) -> String {
+        self.for_reader(self.problem_with_options(row, list))
+    }
+
+    /// Removes the options of the command line from `message`, if the reader uses the page.
+    pub(super) fn for_reader(&self, message: String) -> String {
+        if self.is_in_page { crate::logic::hand_in::without_options(&message) } else { message }
+    }
+
+    fn problem_with_options(&self, row: &Row, list: &dyn Fn(&[&str]) -> String) -> String {
         let (progress, module) = match &row.hand_in {
             Ok(hand_in) => (&hand_in.progress, hand_in.module),
             Err(why) => return why.clone(),

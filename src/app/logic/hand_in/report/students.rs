@@ -231,7 +231,7 @@ impl Gradebook {
                 number_cell(&row.student_number()),
                 text_cell(&row.name()),
                 student.grade.map(|grade| grade.to_string()).unwrap_or_default(),
-                text_cell(&warnings.join(". ")),
+                text_cell(&self.for_reader(warnings.join(". "))),
                 text_cell(&row.file),
             ];
             csv += &(cells.join(",") + "\n");

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use lightcone_app::hand_in::module_report::{ADDED, ActivityResult, Metric, ModuleReport, PartResult, Score};
-use lightcone_app::hand_in::{First, Gradebook, Row, without_options};
+use lightcone_app::hand_in::{First, Gradebook, Row};
 use lightcone_app::next::path::{self, LearningOutcome, OUTCOMES};
 use lightcone_engine::base::Sort;
 use lightcone_words::translate;
@@ -130,7 +130,7 @@ fn learner(book: &Arc<Gradebook>, index: usize, grade: El, notes: &Notes, column
     let cells = row.module().into_iter().flat_map(|report| {
         columns.iter().map(move |(column, title)| column.cell(report).attr("data-label", title))
     });
-    let problem = Some(without_options(&book.describe_problem(row))).filter(|why| !why.is_empty());
+    let problem = Some(book.describe_problem(row)).filter(|why| !why.is_empty());
     let details = match row.module() {
         Some(report) => {
             let graded = Arc::clone(book);

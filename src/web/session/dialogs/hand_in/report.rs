@@ -212,7 +212,7 @@ fn points_table(book: &Arc<Gradebook>, notes: &[Notes], grades: Option<Grades>) 
 
 fn row(book: &Arc<Gradebook>, index: usize, notes: &Notes, shows_total: bool) -> El {
     let row = &book.rows()[index];
-    let problem = Some(without_options(&book.describe_problem(row))).filter(|why| !why.is_empty());
+    let problem = Some(book.describe_problem(row)).filter(|why| !why.is_empty());
     let graded = Arc::clone(book);
     let marks = move || {
         let row = &graded.rows()[index];

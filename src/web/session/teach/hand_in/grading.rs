@@ -159,6 +159,7 @@ fn begin(page: Page) -> impl Fn(Grading) -> Option<()> {
 }
 
 async fn check(mut book: Gradebook, against: Against, show: &dyn Fn(Grading) -> Option<()>) -> Option<()> {
+    book.is_in_page = true;
     if book.rows().is_empty() {
         return show(Grading::Stopped(say!("hand-in.none").to_owned()));
     }
