@@ -111,7 +111,7 @@ pub struct Tried {
     pub own_stall: Option<Stall>,
 }
 
-/// What a search in progress is looking for.
+/// The current aim of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Goal {
     /// Any failure.

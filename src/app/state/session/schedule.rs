@@ -58,7 +58,7 @@ pub(crate) struct Intervention {
     dot: Option<String>,
 }
 
-/// What an action is tied to. Links depend on the order of the variants.
+/// The event or time to which an action is tied. Links depend on the order of the variants.
 #[derive(Clone, Serialize, Deserialize)]
 enum Anchor {
     /// Between the two turns around the intervention's time, after this many turns at that time. Unlike `Time`, it

@@ -5,7 +5,7 @@ use lightcone_engine::sim::{Act, SpanKind};
 use super::judge::{Failing, Judge};
 use super::player::Played;
 
-/// What the search makes of the user's own run.
+/// The search's verdict on the user's own run.
 #[derive(Default)]
 pub(super) struct OwnRun {
     /// How it fails, if that counts.

@@ -283,3 +283,27 @@ fn command_does_not_displace_a_locked_loss_through_its_retries_or_a_paused_node(
         assert_eq!(loss(&student).0, time, "{obstacle}");
     }
 }
+
+#[test]
+fn old_hand_in_keeps_the_late_yes_that_earned_its_point() {
+    let text = text(
+        "protocol: two-phase-commit\nshows: commit-termination is blocked\nshows: count send \"yes\" = 3\n\
+         faults: at most 3 of lose, delay, crash",
+    );
+    let (_, run) = task_and_run(
+        "protocol: two-phase-commit\nshows: commit-termination is blocked\nfaults: at most 3 of lose, delay, crash\n\
+         solved by: delay send \"can you?\" at C by 0.7 s; lose send \"stay\" at C; at 0.85 s crash C",
+    );
+    let mut tape = Vec::new();
+    lightcone_engine::sim::Codec::Compact.encode(&run.tape.actions(), &mut tape);
+    let acts = base64::Engine::encode(&base64::engine::general_purpose::URL_SAFE_NO_PAD, tape);
+    // Only a hand-in that was saved after the default changed has the mark.
+    for (mark, expected) in [("", 1), (" defaults=current", 0)] {
+        let mut book = lightcone_app::hand_in::Gradebook::default();
+        let file =
+            format!("lightcone-hand-in 4\nname Ada\nlesson homework\n- >solve+ run{mark} acts={acts}\nend\n");
+        book.add("ada.txt".to_owned(), Ok(file));
+        book.grade_lesson(&lesson_file::read("homework.md", &text).unwrap());
+        assert_eq!(book.rows()[0].points(), expected, "{mark}");
+    }
+}
