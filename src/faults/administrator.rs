@@ -347,6 +347,7 @@ impl Fault for Administrator {
             | Act::ChooseScript
             | Act::End
             | Act::Wait(_)
+            | Act::ByHand
             | Act::Idle(_) => None,
             Act::Deliver(name)
             | Act::Drop(name)

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use lightcone_engine::base::{Duration, TrueTime};
-use lightcone_engine::sim::{Act, Engine, EventKind};
+use lightcone_engine::sim::{Engine, EventKind};
 use lightcone_words::say;
 
 use super::checks::{Check, PropertyState};
@@ -76,7 +76,7 @@ pub fn of_drawing(plan: &Arc<Plan>) -> Arc<Protocol> {
 /// that the diagram has room for the messages that were never sent.
 pub(super) fn end(plan: &Plan, run: &RunSpec) -> TrueTime {
     let mut engine = Engine::with_tape(Arc::new(run.setup()), run.tape.clone(), true);
-    let last_action = run.tape.actions().iter().rfind(|it| !matches!(it.act, Act::Idle(_) | Act::Wait(_)));
+    let last_action = run.tape.actions().iter().rfind(|it| !it.act.is_timing());
     let action_turn = last_action.map_or(0, |it| it.after_turn);
     let silence = plan.duration() + plan.duration() + SILENCE;
     let mut last = TrueTime::ZERO + plan.duration();

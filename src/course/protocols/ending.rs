@@ -159,12 +159,12 @@ impl Settling {
     /// deadline.
     fn replay_actions(&self, run: &RunSpec, engine: &mut Engine) -> (TrueTime, TrueTime) {
         let actions = run.tape.actions();
-        let last = actions.iter().rposition(|it| !matches!(it.act, Act::Idle(_) | Act::Wait(_)));
+        let last = actions.iter().rposition(|it| !it.act.is_timing());
         let mut earliest = self.earliest_end(run);
         for action in &actions[..last.map_or(0, |last| last + 1)] {
             while engine.turns() < action.after_turn && engine.step().is_ok() {}
             let is_applied = engine.follow_tape().unwrap_or(false);
-            if is_applied && !matches!(action.act, Act::Idle(_) | Act::Wait(_) | Act::Order { .. }) {
+            if is_applied && !action.act.is_timing() && !matches!(action.act, Act::Order { .. }) {
                 earliest = earliest.max(engine.now() + self.watch);
             }
             if is_applied && matches!(action.act, Act::Pause(_)) {

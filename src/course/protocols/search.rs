@@ -63,8 +63,7 @@ impl Question {
 
     /// Returns whether `run` has faults or deliveries by hand, which the attempts leave out.
     pub fn leaves_out_actions(&self) -> bool {
-        let is_kept =
-            |act: &Act| matches!(act, Act::Order { .. } | Act::Timeout(_) | Act::Idle(_) | Act::Wait(_));
+        let is_kept = |act: &Act| act.is_timing() || matches!(act, Act::Order { .. } | Act::Timeout(_));
         !self.run.tape.actions().iter().all(|it| is_kept(&it.act))
     }
 }

@@ -8,7 +8,7 @@ pub(super) mod planned;
 use std::fmt;
 
 use lightcone_words::say;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use self::planned::PlannedFault;
 use crate::base::{Duration, NodeId, TrueTime, WallReading};
@@ -37,9 +37,9 @@ impl fmt::Display for MessageRef {
 /// An intervention in a run, such as dropping a message or crashing a node. It comes from the learner or a
 /// scene's script.
 ///
-/// Shared links depend on the order of the variants and their fields, so add new ones only at the end.
+/// Shared links depend on the order of the variants and their fields, so add new ones only before `ByHand`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
+#[serde(remote = "Self", rename_all = "kebab-case")]
 pub enum Act {
     /// Enables or disables a fault. Each fault breaks an assumption, such as "the network is reliable".
     Assume {
@@ -157,12 +157,45 @@ pub enum Act {
     End,
     /// Restarts a crashed node with an empty disk. The restart's event has the label [`RESTART_WITHOUT_DISK`].
     Wipe(NodeId),
+    /// Marks the next action as ordered by hand, and has no effect on the run. It is stored as a [`Act::Wait`] until
+    /// the time zero.
+    #[serde(skip)]
+    ByHand,
+}
+
+// `remote = "Self"` turns the derived code into the inherent functions that these wrap.
+impl Serialize for Act {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let stored = if matches!(self, Self::ByHand) { &Self::Wait(TrueTime::ZERO) } else { self };
+        Self::serialize(stored, serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for Act {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Ok(match Self::deserialize(deserializer)? {
+            Self::Wait(until) => Self::stored_wait(until),
+            act => act,
+        })
+    }
 }
 
 /// The label of the event at which [`Act::Wipe`] restarts a node.
 pub const RESTART_WITHOUT_DISK: &str = "restart without disk";
 
 impl Act {
+    /// Returns the act that links and JSON store as a wait until this time.
+    #[doc(hidden)]
+    pub const fn stored_wait(until: TrueTime) -> Self {
+        if until.0 == 0 { Self::ByHand } else { Self::Wait(until) }
+    }
+
+    /// Returns whether this only says when the next action is applied.
+    #[doc(hidden)]
+    pub const fn is_timing(&self) -> bool {
+        matches!(self, Self::Idle(_) | Self::Wait(_) | Self::ByHand)
+    }
+
     /// Returns whether this kind of intervention can take effect before the node programs start. To do so, it
     /// must precede the first engine step, and follow only interventions for which this is also true.
     pub(crate) const fn can_apply_before_start(&self) -> bool {

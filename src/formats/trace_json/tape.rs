@@ -191,6 +191,7 @@ impl<'a> From<&'a Act> for ActRow<'a> {
             Act::Partition { group, one_way } => Self::Partition { group, one_way: *one_way },
             Act::Join { group } => Self::Join { group },
             Act::Wait(until) => Self::Wait { until_ns: until.0 },
+            Act::ByHand => Self::Wait { until_ns: 0 },
             Act::Idle(at) => Self::Idle { at_ns: at.0 },
             Act::Order { node, what, number } => Self::Order { node: *node, what, number: *number },
             Act::Timeout(node) => Self::Timeout { node: *node },

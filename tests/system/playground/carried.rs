@@ -9,7 +9,7 @@ use lightcone_app::{Model, Msg, lesson_file, restore, save, task_link};
 use lightcone_course::protocols::{self, Protocol};
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
-use lightcone_engine::sim::{Act, EventKind, FaultKind, MessageRef};
+use lightcone_engine::sim::{Act, Codec, EventKind, FaultKind, MessageRef};
 
 use super::addresses::{fragment, visit};
 use super::controls::{COMMIT, opened};
@@ -38,7 +38,7 @@ impl Dice {
 /// Returns the active actions, without those that only fix a time.
 fn acts(model: &Model) -> Vec<Act> {
     let all = model.engine().tape().actions().iter().map(|it| it.act.clone());
-    all.filter(|it| !matches!(it, Act::Idle(_) | Act::Wait(_))).collect()
+    all.filter(|it| !it.is_timing()).collect()
 }
 
 fn nodes(model: &Model) -> impl Iterator<Item = NodeId> + use<> {
@@ -303,6 +303,16 @@ fn delivery_that_loses_its_message_is_named_and_stays_listed() {
     edits::apply(&mut reloaded, &Edit::Restore(name));
     assert_eq!(acts(&reloaded), acts(&promised()));
     assert!(effect::sentence(&reloaded).unwrap().contains("is active again"));
+}
+
+#[test]
+fn mark_of_an_action_by_hand_is_a_wait_only_when_stored() {
+    let [mut mark, mut wait] = [Vec::new(), Vec::new()];
+    Codec::Compact.encode(&Act::ByHand, &mut mark);
+    Codec::Compact.encode(&Act::Wait(TrueTime::ZERO), &mut wait);
+    assert_eq!((&mark, Codec::Compact.decode(&wait)), (&wait, Some(Act::ByHand)));
+    let tape = visit(&fragment(&promised())).spec().tape;
+    assert_eq!(tape.actions().iter().filter(|it| it.act == Act::ByHand).count(), 4);
 }
 
 #[test]

@@ -9,7 +9,6 @@ use lightcone_course::protocols::rules::{self, ReviewedRun, Rules, Safeguard};
 use lightcone_course::protocols::{self, Property};
 use lightcone_course::scenes::Verdict;
 use lightcone_engine::base::Duration;
-use lightcone_engine::sim::Act;
 
 use super::addresses::visit;
 use super::folders::read;
@@ -51,7 +50,7 @@ fn describe(model: &Model) -> String {
 }
 
 fn action_count(model: &Model) -> usize {
-    model.engine().tape().actions().iter().filter(|it| !matches!(it.act, Act::Idle(_) | Act::Wait(_))).count()
+    model.engine().tape().actions().iter().filter(|it| !it.act.is_timing()).count()
 }
 
 #[expect(clippy::print_stdout, reason = "the author of a run asks to see it")]

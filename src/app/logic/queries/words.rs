@@ -235,6 +235,7 @@ pub fn done(model: &Model, act: &Act) -> String {
         Act::ChooseTimer(n) => say!("said.s-timer-comes-next", node = node(n)),
         Act::ChooseScript => say!("said.the-scenes-next-step").to_owned(),
         Act::End => say!("said.the-run-ends-here").to_owned(),
+        Act::ByHand => say!("said.by-hand").to_owned(),
         Act::Wait(until) | Act::Idle(until) => say!("said.time-passes-until", at = until.since_epoch()),
         Act::Order { node: n, what, number: 0 } => say!("said.order", node = node(n), what),
         Act::Order { node: n, what, number } => {

@@ -152,7 +152,7 @@ fn length_at_start(actions: &[Action]) -> usize {
 }
 
 fn is_wait(action: &Action) -> bool {
-    matches!(action.act, Act::Wait(_) | Act::Idle(_))
+    action.act.is_timing()
 }
 
 fn is_break(act: &Act) -> bool {

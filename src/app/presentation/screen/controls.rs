@@ -3,7 +3,7 @@
 //! Must not depend on how the controls are built.
 
 use lightcone_engine::base::{EventId, Sort};
-use lightcone_engine::sim::{Act, EventKind, Position};
+use lightcone_engine::sim::{EventKind, Position};
 use lightcone_words::say;
 
 use crate::Model;
@@ -187,7 +187,7 @@ pub fn share(model: &Model) -> Share {
     let position = model.position();
     let done = model.engine().tape().actions().iter().take(position.actions);
     // The tape also has entries that only give the user's actions their times.
-    let actions = match done.filter(|it| !matches!(it.act, Act::Idle(_) | Act::Wait(_))).count() {
+    let actions = match done.filter(|it| !it.act.is_timing()).count() {
         1 => say!("controls.one-action").to_owned(),
         n => say!("controls.actions", n),
     };

@@ -4,7 +4,7 @@
 
 use lightcone_analysis::Relation;
 use lightcone_engine::base::{Duration, EventId};
-use lightcone_engine::sim::{Act, MessageRef, Position};
+use lightcone_engine::sim::{MessageRef, Position};
 use lightcone_words::say;
 
 use crate::Model;
@@ -154,10 +154,7 @@ pub fn branches(model: &Model) -> Vec<BranchRow> {
     while let Some((id, depth)) = open.pop() {
         let Some(branch) = history.branch(id) else { continue };
         let ahead = branch.parent.and_then(|(_, at)| branch.tape.actions().get(at.actions..));
-        let began = ahead
-            .unwrap_or_default()
-            .iter()
-            .find(|action| !matches!(action.act, Act::Wait(_) | Act::Idle(_)));
+        let began = ahead.unwrap_or_default().iter().find(|action| !action.act.is_timing());
         let same = history.meetings().iter().filter(|meeting| meeting.here.0 == id).map(|meeting| {
             let ((_, here), (other, there)) = (meeting.here, meeting.there);
             say!("lists.after-turn-the-state", turn = here.turn, other = other.0 + 1, then = there.turn)

@@ -117,7 +117,7 @@ impl Schedule {
             let turn = (*after_turn).min(source.trace.turns());
             let at = source.trace.turn_at(turn);
             match act {
-                _ if *act == by_hand::MARK => {}
+                Act::ByHand => {}
                 Act::Wait(until) => pin = Some((turn, at.max(*until))),
                 Act::Idle(until) if *until <= at => pin = Some((turn, at)),
                 Act::Idle(until) => awaited.push(*until),

@@ -71,7 +71,7 @@ pub(super) fn count(task: &ProtocolTask, run: &RunSpec) -> Faults {
         return refused(Breach::TooLong);
     }
     let (mut replay, given) = (Replay::of(run), Replay::of(start));
-    let mut missing = Vec::from_iter((0..given.len()).filter(|index| !is_timing(given.act(*index))));
+    let mut missing = Vec::from_iter((0..given.len()).filter(|index| !given.act(*index).is_timing()));
     let mut rules = Rules::new(task, run);
     let mut roles = Vec::new();
     for (index, action) in actions.iter().enumerate() {
@@ -180,7 +180,7 @@ impl<'a> Rules<'a> {
     }
 
     fn role(&mut self, act: &'a Act) -> Role {
-        if is_timing(act) {
+        if act.is_timing() {
             return Role::Timing;
         }
         if let Some(kind) = FaultKind::of(act) {
@@ -203,10 +203,6 @@ impl<'a> Rules<'a> {
         }
         Role::Forbidden
     }
-}
-
-const fn is_timing(act: &Act) -> bool {
-    matches!(act, Act::Idle(_) | Act::Wait(_))
 }
 
 /// Returns the action that ends the fault `act`, if it lasts.

@@ -69,7 +69,7 @@ impl Engine {
                 false => Ok(()),
             },
             Act::Plan(planned) => self.check_plan(planned),
-            Act::Wait(_) | Act::Idle(_) | Act::Order { .. } | Act::End => Ok(()),
+            Act::Wait(_) | Act::Idle(_) | Act::ByHand | Act::Order { .. } | Act::End => Ok(()),
             Act::ChooseScript => match self.next_of_script() {
                 None => Err(translated!("refused.script").to_owned()),
                 Some(_) => Ok(()),
@@ -156,6 +156,7 @@ impl Engine {
                 let soonest = self.next_at().unwrap_or(*until).min(self.state.horizon);
                 self.advance(soonest.min(*until));
             }
+            Act::ByHand => {}
             Act::Idle(at) => {
                 self.state.queue.push(self.state.now.max(*at), Pending::Idle);
             }

@@ -158,7 +158,7 @@ fn is_offered(goal: &ShownRun, task: &Task, run: &RunSpec) -> bool {
         Act::Drop(_) | Act::Delay(..) | Act::Duplicate(_) | Act::Deliver(_) | Act::Wait(_) => true,
         Act::Crash(_) | Act::Restart(_) | Act::Pause(_) | Act::Resume(_) | Act::SetClock(..) => true,
         Act::Cut { .. } | Act::Heal { .. } | Act::Partition { .. } | Act::Join { .. } => true,
-        Act::Order { .. } | Act::Timeout(_) | Act::Idle(_) => true,
+        Act::Order { .. } | Act::Timeout(_) | Act::Idle(_) | Act::ByHand => true,
         Act::Choose(_) | Act::ChooseTimer(_) | Act::ChooseScript | Act::End => false,
         Act::Plan(_) if action.act.is_treason() => goal.spec.tape.actions().contains(action),
         Act::Wipe(_) | Act::CrashAfter(..) | Act::SetSpeed(..) | Act::Only { .. } | Act::Plan(_) => false,

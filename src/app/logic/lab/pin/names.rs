@@ -144,7 +144,7 @@ fn action(open: &Protocol, trace: &Trace, action: &Action, is_by_hand: bool) -> 
         }
     };
     let what = match &action.act {
-        Act::Idle(_) | Act::Wait(_) => return None,
+        Act::Idle(_) | Act::Wait(_) | Act::ByHand => return None,
         Act::Drop(it) => return Some(say!("pin.lost", message = message(it))),
         Act::Duplicate(it) => return Some(say!("pin.duplicated", message = message(it))),
         Act::Delay(it, by) => return Some(say!("pin.delayed", message = message(it), by)),

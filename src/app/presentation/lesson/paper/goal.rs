@@ -114,6 +114,7 @@ fn added_acts<'t>(task: &'t Task, shown: &ShownRun) -> Vec<(TrueTime, &'t Act)> 
     let (mut at, mut added) = (TrueTime::ZERO, Vec::new());
     for action in task.solution().into_iter().flat_map(|it| it.tape.actions()) {
         match (&action.act, given.iter().position(|own| **own == action.act)) {
+            (Act::ByHand, _) => {}
             (Act::Idle(until) | Act::Wait(until), _) => at = *until,
             (_, Some(place)) => drop(given.remove(place)),
             (act, None) => added.push((at, act)),

@@ -114,7 +114,7 @@ impl Steps<'_> {
         let count =
             if self.model.view.view_as == ViewAs::Outside { self.model.position().actions } else { 0 };
         let all = self.model.engine().tape().actions().iter().take(count);
-        all.filter(|it| !matches!(it.act, Act::Idle(_) | Act::Wait(_) | Act::Only { .. } | Act::Plan(_)))
+        all.filter(|it| !it.act.is_timing() && !matches!(it.act, Act::Only { .. } | Act::Plan(_)))
     }
 
     /// Returns the drawn message that was lost last, among those whose send event and time of loss `is_wanted`

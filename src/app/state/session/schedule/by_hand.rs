@@ -1,6 +1,6 @@
 //! Actions that the user orders by hand. Each one follows its predecessor before anything else can happen.
 //!
-//! A tape has [`MARK`] in front of such an action. Consecutive ones form a chain that shares the anchor of its first
+//! A tape has [`Act::ByHand`] in front of such an action. Consecutive ones form a chain that shares the anchor of its first
 //! action, so a chain keeps its order when the run changes or loses one of them.
 
 use lightcone_analysis::dots::INSTANT;
@@ -8,9 +8,6 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{Act, Action, Engine, EventKind, MessageRef};
 
 use super::{Anchor, Intervention, Schedule, Source, own_events};
-
-/// The action that marks the next one as ordered by hand. It has no effect on the run.
-pub(super) const MARK: Act = Act::Wait(TrueTime::ZERO);
 
 /// The usual time from one action of a chain to the next.
 const STEP: Duration = Duration::millis(1);
@@ -22,13 +19,13 @@ const RESERVE: u64 = 12;
 
 /// Returns whether the action at `index` of `actions` was ordered by hand.
 pub(crate) fn is_marked(actions: &[Action], index: usize) -> bool {
-    index > 0 && actions[index - 1].act == MARK
+    index > 0 && actions[index - 1].act == Act::ByHand
 }
 
 /// Returns whether the action at `index` only prepares the next turn or the next action.
 pub(crate) fn is_preparation(actions: &[Action], index: usize) -> bool {
     let act = &actions[index].act;
-    matches!(act, Act::Idle(_)) || *act == MARK || is_marked(actions, index) && has_own_turn(act)
+    matches!(act, Act::Idle(_) | Act::ByHand) || is_marked(actions, index) && has_own_turn(act)
 }
 
 /// Returns whether a node handles `act` in the next turn.

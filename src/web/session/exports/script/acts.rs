@@ -53,7 +53,7 @@ pub(super) fn read(value: &JsValue) -> Result<Act, String> {
         "heal" => Act::Heal { from: act.node("from")?, to: act.node("to")? },
         "partition" => Act::Partition { group: act.group()?, one_way: act.boolean_or_false("one_way")? },
         "join" => Act::Join { group: act.group()? },
-        "wait" => Act::Wait(TrueTime(act.natural("until_ns", u64::MAX)?)),
+        "wait" => Act::stored_wait(TrueTime(act.natural("until_ns", u64::MAX)?)),
         "idle" => Act::Idle(TrueTime(act.natural("at_ns", u64::MAX)?)),
         "order" => Act::Order {
             node: act.node("node")?,

@@ -60,7 +60,7 @@ pub(super) fn earlier(model: &Model, open: &Protocol, run: &RunSpec) -> Vec<(Run
         usual.tape = recorded.map(|it| it.tape).unwrap_or_default();
         runs.push((usual, true));
     }
-    let ends = (0..actions.len()).rev().filter(|it| !matches!(actions[*it].act, Act::Idle(_) | Act::Wait(_)));
+    let ends = (0..actions.len()).rev().filter(|it| !actions[*it].act.is_timing());
     for length in ends.map(|index| index + 1).chain([0]).skip(1).take(MAX_UNDONE) {
         let mut start = run.clone();
         start.tape = run.tape.prefix(length);

@@ -2,7 +2,7 @@
 
 use lightcone_engine::sim::{Act, MessageState, NodeStatus};
 
-use super::super::by_hand::{MARK, can_arrive_next, has_own_turn, next_time};
+use super::super::by_hand::{can_arrive_next, has_own_turn, next_time};
 use super::super::notice::Obstacle;
 use super::super::{Anchor, Intervention};
 use super::{Recorder, obstacle_to};
@@ -55,7 +55,7 @@ impl Recorder {
         let engine = self.run.engine();
         // A paused node has no turn in which to handle its input.
         let is_paused = matches!(act, Act::Order { node, .. } | Act::Timeout(node) if engine.status(*node) != NodeStatus::Up);
-        let is_marked = !is_paused && engine.check(act).is_ok() && self.run.act(&MARK).is_ok();
+        let is_marked = !is_paused && engine.check(act).is_ok() && self.run.act(&Act::ByHand).is_ok();
         self.record_act(index, intervention, act.clone());
         if is_marked && has_own_turn(act) {
             let _ = self.run.step();
