@@ -7,6 +7,8 @@
 //!
 //! Must not depend on what the items are.
 
+use std::ops::Range;
+
 /// Shrinks `all` to a subsequence for which `fails` is true, and from which no single item can be removed.
 /// `fails(all)` must be true.
 ///
@@ -33,31 +35,62 @@ pub fn ddmin<T: Clone>(all: &[T], mut fails: impl FnMut(&[T]) -> bool) -> Vec<T>
 
 /// Shrinks `all` like [`ddmin`], but returns the best result so far once `fails` returns `None`.
 pub(crate) fn ddmin_while<T: Clone>(all: &[T], mut fails: impl FnMut(&[T]) -> Option<bool>) -> Vec<T> {
-    if fails(&[]) == Some(true) {
-        return Vec::new();
+    let mut shrinker = Shrinker::new(all.to_vec());
+    while let Some(candidate) = shrinker.candidate() {
+        match fails(&candidate) {
+            Some(true) => shrinker.accept(candidate),
+            Some(false) => {}
+            None => break,
+        }
     }
-    let mut left = all.to_vec();
-    let mut size = left.len().div_ceil(2);
-    while left.len() >= 2 {
-        let before = left.len();
-        let mut place = 0;
-        while place < left.len() {
-            let end = left.len().min(place + size);
-            let without = [&left[..place], &left[end..]].concat();
-            // The empty list was already tested above.
-            match if without.is_empty() { Some(false) } else { fails(&without) } {
-                Some(true) => left = without,
-                Some(false) => place = end,
-                None => return left,
+    shrinker.smallest
+}
+
+/// The state of [`ddmin`], for a caller that tests one candidate at a time.
+#[doc(hidden)]
+pub struct Shrinker<T> {
+    smallest: Vec<T>,
+    /// The length of the chunks in this pass, or 0 before the first candidate.
+    size: usize,
+    /// The number of items when this pass began.
+    before: usize,
+    /// The chunk that the latest candidate lacks.
+    chunk: Range<usize>,
+}
+
+impl<T: Clone> Shrinker<T> {
+    /// Starts from items that fail.
+    pub const fn new(failing: Vec<T>) -> Self {
+        Self { smallest: failing, size: 0, before: 0, chunk: 0..0 }
+    }
+
+    /// Returns the next items to test, or `None` if no single item can be removed.
+    pub fn candidate(&mut self) -> Option<Vec<T>> {
+        let length = self.smallest.len();
+        if self.size == 0 {
+            (self.size, self.before) = (length.div_ceil(2).max(1), length);
+            return Some(Vec::new());
+        }
+        loop {
+            if self.chunk.end >= length || length < 2 {
+                // Removing one item may make another unnecessary, so repeat until nothing changes.
+                if length < 2 || self.size == 1 && length == self.before {
+                    return None;
+                }
+                (self.size, self.before, self.chunk) = (self.size.min(length).div_ceil(2), length, 0..0);
+            }
+            self.chunk = self.chunk.end..length.min(self.chunk.end + self.size);
+            // The empty list was the first candidate.
+            if self.chunk.len() < length {
+                return Some([&self.smallest[..self.chunk.start], &self.smallest[self.chunk.end..]].concat());
             }
         }
-        // Removing one item may make another unnecessary, so repeat until nothing changes.
-        if size == 1 && left.len() == before {
-            break;
-        }
-        size = size.min(left.len()).div_ceil(2);
     }
-    left
+
+    /// Continues from `failing`: the latest candidate, or the part of it that had an effect.
+    pub fn accept(&mut self, failing: Vec<T>) {
+        (self.smallest, self.chunk.end) = (failing, self.chunk.start);
+    }
 }
 
 #[cfg(test)]

@@ -57,7 +57,7 @@ pub use anomalies::{Backward, Trouble, TroubleKind};
 pub use causality::{Causality, Cone, Relation};
 pub use compare::{Comparison, ComparisonTask, Divergence, Standing};
 pub use cuts::{Breach, Frontier, Transit};
-pub use ddmin::ddmin;
+pub use ddmin::{Shrinker, ddmin};
 pub use derivation::Derivation;
 pub use history::{History, Level, Verdict};
 pub use judgement::{Judgement, Tally};

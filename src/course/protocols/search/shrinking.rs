@@ -1,8 +1,9 @@
 //! Makes a failing plan smaller, one run at a time.
 //!
-//! It removes moves singly and in pairs, and simplifies faults. At a local minimum, it tries to put one new fault in the
-//! place of two.
+//! Delta debugging removes chunks of moves, from the end. At a local minimum, this module removes pairs of moves,
+//! simplifies faults, and tries to put one new fault in the place of two.
 
+use lightcone_analysis::Shrinker;
 use lightcone_engine::base::Seed;
 
 use super::attempts::{Attempts, Dice};
@@ -17,7 +18,9 @@ const PLACES: usize = 6;
 
 pub(super) struct Shrinking {
     pub smallest: Failing,
-    /// The plans to try, last first.
+    /// The removal of chunks from the reversed plan, until it has reached a local minimum.
+    chunks: Option<Shrinker<Move>>,
+    /// The plans to try at the local minimum, last first.
     candidates: Vec<Vec<Move>>,
     exchanges_left: usize,
     dice: Dice,
@@ -26,18 +29,24 @@ pub(super) struct Shrinking {
 impl Shrinking {
     /// Starts to shrink the failure that the attempt with this `number` has found.
     pub(super) fn new(failing: Failing, seed: Seed, number: u64) -> Self {
-        let (candidates, dice) = (simpler(&failing.plan), Dice::new(seed, "shrinking", number));
-        Self { smallest: failing, candidates, exchanges_left: EXCHANGES, dice }
+        let (chunks, dice) = (chunks_of(&failing.plan), Dice::new(seed, "shrinking", number));
+        Self { smallest: failing, chunks, candidates: Vec::new(), exchanges_left: EXCHANGES, dice }
     }
 
     /// Simulates one run. Returns `false` if there was none left.
     pub(super) fn advance(&mut self, judge: &Judge, attempts: &Attempts) -> bool {
-        if let Some(candidate) = self.candidates.pop() {
-            if let Some(failing) =
-                judge.attempt(&judge.player.replay(&candidate), Some(&self.smallest)).failing
-            {
-                (self.candidates, self.exchanges_left) = (simpler(&failing.plan), EXCHANGES);
-                self.smallest = failing;
+        let fewer = self.chunks.as_mut().and_then(Shrinker::candidate).map(|it| reversed(&it));
+        if fewer.is_none() && self.chunks.take().is_some() {
+            self.candidates = simpler(&self.smallest.plan);
+        }
+        if let Some(candidate) = fewer.or_else(|| self.candidates.pop()) {
+            let attempt = judge.attempt(&judge.player.replay(&candidate), Some(&self.smallest));
+            if let Some(failing) = attempt.failing {
+                match &mut self.chunks {
+                    Some(chunks) => chunks.accept(reversed(&failing.plan)),
+                    None => (self.chunks, self.candidates) = (chunks_of(&failing.plan), Vec::new()),
+                }
+                (self.smallest, self.exchanges_left) = (failing, EXCHANGES);
             }
             return true;
         }
@@ -69,7 +78,15 @@ impl Shrinking {
     }
 }
 
-/// Returns the plans that are one step simpler than `plan`, with the most promising last.
+fn reversed(plan: &[Move]) -> Vec<Move> {
+    plan.iter().rev().copied().collect()
+}
+
+fn chunks_of(plan: &[Move]) -> Option<Shrinker<Move>> {
+    (!plan.is_empty()).then(|| Shrinker::new(reversed(plan)))
+}
+
+/// Returns the plans that have a simpler fault than `plan` or lack two of its moves, with the most promising last.
 fn simpler(plan: &[Move]) -> Vec<Vec<Move>> {
     let without = |skipped: [usize; 2]| {
         Vec::from_iter((0..plan.len()).filter(|index| !skipped.contains(index)).map(|index| plan[index]))
@@ -88,6 +105,5 @@ fn simpler(plan: &[Move]) -> Vec<Vec<Move>> {
     for one in 0..plan.len() {
         all.extend((0..one).map(|other| without([one, other])));
     }
-    all.extend((0..plan.len()).map(|index| without([index; 2])));
     all
 }
