@@ -11,6 +11,7 @@ pub(crate) mod msg;
 pub(crate) mod page;
 pub(crate) mod sandbox;
 pub(crate) mod session;
+pub(crate) mod status;
 pub(crate) mod stored;
 pub mod titles;
 pub(crate) mod view;

@@ -127,9 +127,9 @@ fn next_button_simulates_the_correct_answer_after_a_wrong_answer() {
     model.dispatch(Msg::Guide(LessonMsg::Commit));
     wait(&mut model);
     assert!(
-        model.status.starts_with("Not quite.") && model.status.ends_with("Next to watch what happens."),
+        model.status().starts_with("Not quite.") && model.status().ends_with("Next to watch what happens."),
         "{}",
-        model.status
+        model.status()
     );
     let next = model.guide().skip_to_result().expect("the right run is due");
     model.dispatch(next);
@@ -138,7 +138,7 @@ fn next_button_simulates_the_correct_answer_after_a_wrong_answer() {
     assert!(model.guide().progress.has_point("beats", "retry"), "the learner may leave while it plays");
     wait(&mut model);
     assert_eq!((burns(&model), model.guide().skip_to_result().is_none()), (1, true));
-    assert!(model.status.starts_with("Asked twice"), "{}", model.status);
+    assert!(model.status().starts_with("Asked twice"), "{}", model.status());
 }
 
 #[test]

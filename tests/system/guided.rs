@@ -34,7 +34,7 @@ pub fn watch(model: &mut Model) -> Duration {
     while model.is_moving() {
         model.dispatch(Msg::Tick { passed: FRAME, turns_most: 64 });
         passed = passed + FRAME;
-        assert!(passed < Duration::secs(60), "it still moves: {}", model.status);
+        assert!(passed < Duration::secs(60), "it still moves: {}", model.status());
     }
     passed
 }
@@ -141,7 +141,7 @@ fn complete_with_visible_controls(topic: &lightcone_course::lesson::syllabus::To
             solve(&mut model, solution);
         }
         assert!(watch(&mut model) <= Duration::millis(12_100), "{name}: the answer comes in time");
-        assert_eq!(model.guide().phase, Phase::Answered, "{name}: {}", model.status);
+        assert_eq!(model.guide().phase, Phase::Answered, "{name}: {}", model.status());
         let has_point = model.guide().progress.has_point(topic.id, model.guide().step_id());
         assert!((solution.is_none() && !is_puzzle) || has_point, "{name}: the solution earns the point");
         if let Some(shown) = &step.run {

@@ -236,9 +236,9 @@ fn status_forgets_the_failure_of_a_replaced_program() {
     let mut model = Model::new(&sandbox::SCENE);
     model.run_program(&COUNTER.replace("*mine = theirs.max(*mine)", "*mine += theirs"), true);
     model.dispatch(Msg::Step);
-    assert!(model.status.contains("The run stops at line"), "{}", model.status);
+    assert!(model.status().contains("The run stops at line"), "{}", model.status());
     model.run_program(sandbox::DEFAULT, true);
-    assert!(!model.status.contains("The run stops"), "{}", model.status);
+    assert!(!model.status().contains("The run stops"), "{}", model.status());
 }
 
 #[test]

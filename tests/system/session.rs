@@ -41,7 +41,7 @@ fn settle(model: &mut Model) {
         }
         model.dispatch(Msg::Tick { passed: Duration::millis(16), turns_most: 100 });
     }
-    panic!("the model still moves: {}", model.status);
+    panic!("the model still moves: {}", model.status());
 }
 
 fn hash(model: &Model) -> String {
@@ -52,7 +52,7 @@ fn hash(model: &Model) -> String {
 fn crossing() -> Model {
     let mut model = letters();
     steps(&mut model, 2);
-    assert_eq!(model.engine().in_flight().len(), 2, "{}", model.status);
+    assert_eq!(model.engine().in_flight().len(), 2, "{}", model.status());
     model
 }
 
@@ -60,7 +60,7 @@ fn crossing() -> Model {
 fn stepping_forward_and_back_updates_the_position_and_status() {
     let mut model = letters();
     model.dispatch(Msg::Step);
-    assert!(model.status.starts_with("Alice sends"), "{}", model.status);
+    assert!(model.status().starts_with("Alice sends"), "{}", model.status());
     let first = hash(&model);
     model.dispatch(Msg::Step);
     model.dispatch(Msg::StepBack);
@@ -68,7 +68,7 @@ fn stepping_forward_and_back_updates_the_position_and_status() {
     model.dispatch(Msg::StepBack);
     model.dispatch(Msg::StepBack);
     assert_eq!(model.position(), Position::default());
-    assert!(model.status.contains("start"), "{}", model.status);
+    assert!(model.status().contains("start"), "{}", model.status());
 }
 
 #[test]
@@ -102,7 +102,7 @@ fn stepping_back_restores_a_dropped_message() {
     let mut model = crossing();
     let flight = screen::in_flight(&model)[0].clone();
     model.dispatch(Msg::Act(Act::Drop(flight.name)));
-    assert!(model.status.contains("is lost"), "{}", model.status);
+    assert!(model.status().contains("is lost"), "{}", model.status());
     assert_eq!(model.trace().state(flight.message), MessageState::Lost);
     model.dispatch(Msg::StepBack);
     assert_eq!(model.trace().state(flight.message), MessageState::InFlight);
@@ -169,10 +169,10 @@ fn status_reports_when_two_branches_reach_the_same_state() {
     model.dispatch(Msg::Act(Act::Drop(names[1])));
     model.dispatch(Msg::Act(Act::Drop(names[0])));
     assert!(
-        model.status.contains("in the same state as they were after step")
-            && model.status.contains(" in branch 1 "),
+        model.status().contains("in the same state as they were after step")
+            && model.status().contains(" in branch 1 "),
         "{}",
-        model.status
+        model.status()
     );
     assert_eq!(screen::branches(&model).iter().filter(|row| !row.same.is_empty()).count(), 1);
 }
@@ -197,11 +197,11 @@ fn valid_manual_interventions_are_recorded() {
     ];
     for act in acts {
         model.dispatch(Msg::Act(act.clone()));
-        assert!(!model.status.starts_with("This action is not possible"), "{act:?}: {}", model.status);
+        assert!(!model.status().starts_with("This action is not possible"), "{act:?}: {}", model.status());
     }
     assert_eq!(model.engine().tape().actions().len(), 12);
     model.dispatch(Msg::Act(Act::Resume(ALICE)));
-    assert!(model.status.contains("alice is not paused"), "{}", model.status);
+    assert!(model.status().contains("alice is not paused"), "{}", model.status());
     assert_eq!(model.engine().tape().actions().len(), 12, "what cannot be done is not on the tape");
 }
 
@@ -244,10 +244,10 @@ fn simulation_stops_when_the_requested_stop_condition_is_met() {
     assert!(model.engine().ended().is_some(), "a condition that never comes true ends with the run");
     assert!(
         model
-            .status
+            .status()
             .contains("You asked to run until Alice has nothing.here = 1, but that point was never reached."),
         "{}",
-        model.status
+        model.status()
     );
     assert!(until(Until::ClaimBroken).engine().ended().is_some(), "no claim is broken");
     let mut model = letters();
@@ -271,7 +271,7 @@ fn viewing_as_a_node_hides_events_that_the_node_cannot_know_about() {
     let past = model.trace().events().filter(|&event| event == last || model.causality().before(event, last));
     assert_eq!(could, past.collect::<Vec<_>>());
     assert!(saw.len() < could.len() && could.len() <= all);
-    assert!(model.status.contains("Bob could know about: its causal past"), "{}", model.status);
+    assert!(model.status().contains("Bob could know about: its causal past"), "{}", model.status());
 }
 
 #[test]
@@ -298,7 +298,7 @@ fn forced_delivery_is_undone_and_redone_in_one_step() {
     let before = (model.position(), hash(&model));
     let late = screen::in_flight(&model)[1].clone();
     model.dispatch(Msg::DeliverNow(late.name));
-    assert_eq!(model.trace().state(late.message), MessageState::Arrived, "{}", model.status);
+    assert_eq!(model.trace().state(late.message), MessageState::Arrived, "{}", model.status());
     let after = (model.position(), hash(&model));
     model.dispatch(Msg::StepBack);
     assert_eq!((model.position(), hash(&model)), before);
@@ -311,7 +311,7 @@ fn forced_delivery_is_undone_and_redone_in_one_step() {
     // Delivering a message that is no longer in flight is rejected and changes nothing.
     model.dispatch(Msg::DeliverNow(late.name));
     assert_eq!((model.position(), hash(&model)), after);
-    assert!(model.status.starts_with("This action is not possible"), "{}", model.status);
+    assert!(model.status().starts_with("This action is not possible"), "{}", model.status());
 }
 
 #[test]
@@ -326,7 +326,7 @@ fn inspector_in_a_node_view_hides_what_the_node_cannot_know() {
     model.dispatch(Msg::Select(Selection::Event(theirs)));
     let Inspector::Empty(says) = screen::inspector(&model) else { panic!("bob's event is shown to alice") };
     assert!(says.starts_with("The details are hidden, because Alice"), "{says}");
-    assert!(!model.status.contains("Bob"), "{}", model.status);
+    assert!(!model.status().contains("Bob"), "{}", model.status());
     assert!(screen::tip(&model, theirs).is_none());
     // Alice sees that her own letter was sent, but not what happens to it afterwards.
     let first = model.trace().events().find(|&e| model.trace().node(e) == ALICE).expect("her letter");
@@ -344,7 +344,7 @@ fn viewing_as_a_node_hides_steps_that_the_node_cannot_observe() {
     let mut model = letters();
     model.dispatch(Msg::ViewAs(ViewAs::Node(BOB, Sight::Saw)));
     model.dispatch(Msg::Step);
-    assert_eq!(model.status, "Bob observes no event in this step.");
+    assert_eq!(model.status(), "Bob observes no event in this step.");
     assert_eq!(screen::strip(&model).bins.iter().sum::<u32>(), 0);
     let rows = screen::events(&model, 0, 10);
     assert_eq!((rows.rows.len(), rows.all), (0, 0));
@@ -378,7 +378,7 @@ fn seeking_far_ahead_is_spread_over_several_frames() {
     let link = there.link();
     let mut model = letters();
     model.dispatch(Msg::Open(link.write()));
-    assert!(model.is_moving() && model.status.contains("step 5000"), "{}", model.status);
+    assert!(model.is_moving() && model.status().contains("step 5000"), "{}", model.status());
     assert_eq!(model.position().turn, 0);
     model.dispatch(Msg::Tick { passed: Duration::ZERO, turns_most: 64 });
     assert_eq!(model.position().turn, 64, "no more than was allowed");

@@ -41,7 +41,7 @@ impl Model {
         if !self.others().is_empty() && self.view.axis == axis_beside(before) {
             self.view.axis = axis_beside(view_as);
         }
-        self.status = queries::whose_view(self);
+        self.announce(queries::whose_view(self));
     }
 
     /// Returns the runs being compared with the current one, in order.
@@ -75,8 +75,8 @@ impl Model {
     /// Performs one slice of the incremental comparison of long runs.
     pub(crate) fn advance_comparison(&mut self) {
         let is_done = self.compared.compare_slice(self.session.trace());
-        if is_done && !self.is_comparing() && self.status == self.comparing_status() {
-            self.status = queries::compared(self);
+        if is_done && !self.is_comparing() && self.status.text() == self.comparing_status() {
+            self.announce(queries::compared(self));
         }
     }
 
@@ -142,13 +142,13 @@ impl Model {
                     }
                     self.compare_with(sources);
                 }
-                Err(why) => self.status = format!("{} {why}", say!("comparing.refused")),
+                Err(why) => self.announce(format!("{} {why}", say!("comparing.refused"))),
             },
             Comparing::Select(place, there) => self.select_there(place, there),
             Comparing::Drop(place) if self.others().len() > 1 => {
                 if place < self.others().len() {
                     let gone = self.view.beside.rivals.remove(place);
-                    self.status = say!("comparing.is-put-away", name = gone.name);
+                    self.announce(say!("comparing.is-put-away", name = gone.name));
                 }
             }
             Comparing::Drop(_) | Comparing::Stop => self.stop_comparing(),
@@ -164,7 +164,7 @@ impl Model {
         if !was_pinned && self.view.axis == axis_beside(self.view.view_as) {
             self.view.axis = beside.axis;
         }
-        self.status = say!("comparing.one-run-is-shown").to_owned();
+        self.announce(say!("comparing.one-run-is-shown"));
     }
 
     fn compare_with(&mut self, sources: Vec<(String, ComparedRunSource)>) {
@@ -177,24 +177,24 @@ impl Model {
             has_come |= self.view.beside.add(name, run);
         }
         if !has_come && is_full {
-            self.status = format!(
+            self.announce(format!(
                 "{} {}",
                 say!("comparing.refused"),
                 say!("comparing.no-room", count = MAX_BESIDE + 1)
-            );
+            ));
             return;
         }
         if self.pinned().is_some() {
             for panel in [Panel::World, Panel::Table, Panel::Measures] {
                 self.page.set(panel, false);
             }
-            self.status = say!("pin.done").to_owned();
+            self.announce(say!("pin.done"));
             return;
         }
         self.update(crate::Msg::Pause);
         self.view.axis = axis_beside(self.view.view_as);
         self.sync_compared_runs();
-        self.status = self.comparison_status();
+        self.announce(self.comparison_status());
     }
 
     /// Updates the set of compared runs to match the list in the view.
@@ -216,9 +216,11 @@ impl Model {
             Some(Standing::Unique) => {
                 self.view.selection = Selection::Nothing;
                 self.compared.select(index, there);
-                self.status = queries::comparison(self, index)
-                    .and_then(|comparison| comparison.chosen)
-                    .unwrap_or_default();
+                self.announce(
+                    queries::comparison(self, index)
+                        .and_then(|comparison| comparison.chosen)
+                        .unwrap_or_default(),
+                );
             }
             None => {}
         }
@@ -236,7 +238,7 @@ impl Model {
         if self.compared.is_behind() {
             self.keep_up();
             if !self.compared.is_behind() {
-                self.status = self.comparison_status();
+                self.announce(self.comparison_status());
             }
         } else if self.is_comparing() {
             self.advance_comparison();

@@ -42,7 +42,7 @@ impl Model {
         self.page = std::mem::take(&mut suspended.page);
         self.suspended = Some(Box::new(suspended));
         self.log = Some(log);
-        self.status = status;
+        self.announce(status);
     }
 
     /// Closes the log, if one is open, and resumes the suspended model.
@@ -60,9 +60,10 @@ impl Model {
         if !log.choose(index, |trace| self.session.replace_trace(trace)) {
             return;
         }
-        self.status = log.summary(self.session.trace());
+        let summary = log.summary(self.session.trace());
         self.view =
             View { clock: std::mem::take(&mut self.view.clock), ..view_of(log, self.session.trace()) };
+        self.announce(summary);
         self.view_history = ViewHistory::default();
         self.follow_session(self.trace().nodes());
     }

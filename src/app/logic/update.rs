@@ -112,7 +112,7 @@ impl Model {
             self.lesson.end_quiz(&mut self.view);
         }
         if !Subject::of(self).can_run() && msg.needs_run() {
-            self.status = say!("update.a-log-is-what").to_owned();
+            self.announce(say!("update.a-log-is-what"));
             return;
         }
         match msg {
@@ -123,7 +123,7 @@ impl Model {
             Msg::Run if pacing::is_by_events(self) => pacing::play(self),
             Msg::Run => {
                 self.pace = Pace::Playing(self.shown_now());
-                self.status = say!("update.running", speed = self.speed.says());
+                self.announce(say!("update.running", speed = self.speed.says()));
             }
             Msg::Pause => self.pause(),
             Msg::Reset => self.change_run(ChangeKind::Restart, Self::reset),
@@ -135,7 +135,7 @@ impl Model {
             Msg::Tick { passed, turns_most } => self.tick(passed, turns_most),
             Msg::Speed(speed) => {
                 (self.speed, self.page.pacing) = (speed, None);
-                self.status = say!("update.speed", speed = speed.says());
+                self.announce(say!("update.speed", speed = speed.says()));
             }
             Msg::Seek(turn) => self.go(after_turn(self.engine(), turn), SeekReason::Turn),
             Msg::Branch(branch, position) => self.go_to_branch(branch, position),
@@ -147,11 +147,11 @@ impl Model {
             Msg::Dial(name, value) => self.dial(&name, value),
             Msg::FromNowOn(is_from_now_on) => {
                 self.is_from_now_on = is_from_now_on;
-                self.status = if is_from_now_on {
+                self.announce(if is_from_now_on {
                     say!("update.switches-and-dials-act").to_owned()
                 } else {
                     say!("update.switches-and-dials-act-2").to_owned()
-                };
+                });
             }
             Msg::Preset(title, settings) => self.preset(&title, &settings),
             Msg::Guide(what) => self.update_lesson(what),
@@ -165,7 +165,7 @@ impl Model {
                     lightcone_engine::clocks::find(&id).filter(|clock| can_be_told(clock, self.trace()))
                 {
                     self.view.clock = id;
-                    self.status = say!("update.the-diagram-shows-the", title = titles::clock(clock));
+                    self.announce(say!("update.the-diagram-shows-the", title = titles::clock(clock)));
                 }
             }
             Msg::Axis(axis) => self.view.axis = axis,
@@ -180,7 +180,7 @@ impl Model {
                     self.view.second = None;
                 }
                 self.compared.deselect();
-                self.status = queries::selected(self);
+                self.announce(queries::selected(self));
             }
             Msg::GoTo(event) if !Subject::of(self).can_run() => {
                 self.take(Msg::Select(Selection::Event(event)));
@@ -197,7 +197,7 @@ impl Model {
             Msg::Execution(place) => self.choose_execution(place),
             Msg::CloseLog => {
                 self.close_log();
-                self.status = say!("update.back-at", title = titles::scene(self.scene()));
+                self.announce(say!("update.back-at", title = titles::scene(self.scene())));
             }
             Msg::Dialog(dialog) => {
                 self.step_kind().intercept(self, Msg::Pause);
@@ -227,10 +227,10 @@ impl Model {
         }
         match done {
             Ok(()) => {
-                self.status = queries::last_turn(self);
+                self.announce(queries::last_turn(self));
                 self.note_stop();
             }
-            Err(ended) => self.status = ended.to_string(),
+            Err(ended) => self.announce(ended.to_string()),
         }
     }
 
@@ -248,19 +248,19 @@ impl Model {
             _ if turn > 0 => Position { turn: turn - 1, actions },
             _ if self.session.can_undo_preset() => return self.take_preset_back(),
             _ => {
-                self.status = say!("update.this-is-the-start").to_owned();
+                self.announce(say!("update.this-is-the-start"));
                 return;
             }
         };
         self.seek(to);
-        self.status = queries::last_turn(self);
+        self.announce(queries::last_turn(self));
         self.note_stop();
     }
 
     fn pause(&mut self) {
         if self.is_moving() {
             self.pace = Pace::Still;
-            self.status = queries::last_turn(self);
+            self.announce(queries::last_turn(self));
             self.note_stop();
         }
     }
@@ -281,7 +281,7 @@ impl Model {
             self.step_kind().run_changed(self);
         }
         self.effect = None;
-        self.status = say!("update.the-scene-as-it").to_owned();
+        self.announce(say!("update.the-scene-as-it"));
     }
 
     fn assume(&mut self, fault: String, held: bool) {
@@ -308,7 +308,7 @@ impl Model {
         let found = self.session.spec().find_dial(name).map(|(owner, dial)| (owner.to_owned(), dial));
         let (owner, dial) = match found {
             Ok(found) => found,
-            Err(bad) => return self.status = say!("update.that-cannot-be-done-2", bad),
+            Err(bad) => return self.announce(say!("update.that-cannot-be-done-2", bad)),
         };
         if self.is_from_now_on && owner != self.scene().id && self.position() != Position::default() {
             self.by_hand(
@@ -318,7 +318,7 @@ impl Model {
             // The parameters of a disabled fault have no effect, so warn the user.
             let is_held = self.engine().fault(&owner).is_some_and(|(is_held, _)| is_held);
             if let Some(entry) = lightcone_faults::find(&owner).filter(|_| is_held) {
-                self.status += &format!(" {}", say!("update.no-effect", what = titles::fault(entry)));
+                self.status.append(&say!("update.no-effect", what = titles::fault(entry)));
             }
             return;
         }
@@ -338,10 +338,11 @@ impl Model {
 
     pub(crate) fn restart_with(&mut self, settings: Settings, says: String) {
         self.pace = Pace::Still;
-        self.status = match self.change_session(|session| session.start_anew(settings)) {
+        let status = match self.change_session(|session| session.start_anew(settings)) {
             Ok(()) => says,
             Err(why) => say!("update.that-cannot-be-done-3", why),
         };
+        self.announce(status);
     }
 
     fn open_scene(&mut self, id: &str) {
@@ -358,7 +359,7 @@ impl Model {
             return;
         }
         let Some(scene) = scenes::find(id) else {
-            self.status = say!("update.no-scene", id);
+            self.announce(say!("update.no-scene", id));
             return;
         };
         self.resume(scene);
@@ -366,7 +367,7 @@ impl Model {
 
     fn reseed(&mut self, text: &str) {
         let Ok(seed) = text.trim().parse::<u64>() else {
-            self.status = say!("update.no-seed", text, most = u64::MAX);
+            self.announce(say!("update.no-seed", text, most = u64::MAX));
             return;
         };
         let settings = self.session.spec().settings().clone();
@@ -374,7 +375,7 @@ impl Model {
         let mut spec = self.session.spec().anew();
         spec.seed = Seed(seed);
         if let Err(bad) = spec.set(settings) {
-            self.status = say!("update.that-cannot-be-done-2", bad);
+            self.announce(say!("update.that-cannot-be-done-2", bad));
             return;
         }
         let mut next = Self::of(spec, view);
@@ -386,7 +387,7 @@ impl Model {
             protocol::show_outcome(&mut next);
         }
         self.become_another(next);
-        self.status = say!("update.seed-the-run-starts", seed);
+        self.announce(say!("update.seed-the-run-starts", seed));
         predict::restart(self);
     }
 

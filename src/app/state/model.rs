@@ -22,6 +22,7 @@ use crate::state::sandbox::submission::Submission;
 use crate::state::session::history::History;
 use crate::state::session::playback::{Pace, Speed};
 use crate::state::session::{Revision, Session};
+use crate::state::status::Status;
 use crate::state::view::View;
 use crate::state::view::finder::Finder;
 use crate::state::view::history::ViewHistory;
@@ -81,8 +82,8 @@ pub struct Model {
     pub dialog: Option<Dialog>,
     /// Notifications for the learner, oldest first.
     pub notices: Vec<Notice>,
-    /// A sentence about the latest change, which screen readers announce.
-    pub status: String,
+    /// The latest change, which screen readers announce.
+    pub(crate) status: Status,
     /// A warning about the last settings change, usually empty. It says why the change had no effect, or
     /// which of the user's interventions could not be repeated in the new run.
     pub caveat: String,
@@ -108,6 +109,11 @@ impl Model {
     /// Returns the state of the page's panels and tabs.
     pub fn page(&self) -> &PageState {
         &self.page
+    }
+
+    /// Makes `text` the sentence about the latest change.
+    pub fn announce(&mut self, text: impl Into<String>) {
+        self.status = Status::Text(text.into());
     }
 
     /// Returns the current scene.

@@ -250,7 +250,7 @@ impl Player {
     fn look(&mut self) {
         let model = &self.model;
         let mut texts =
-            vec![screen::miss(model), screen::last_turn(model), model.caveat.clone(), model.status.clone()];
+            vec![screen::miss(model), screen::last_turn(model), model.caveat.clone(), model.status()];
         for (size, is_vertical) in SCREENS {
             texts.push(figure::of_lesson(model, size, is_vertical));
             let instrument = PictureCache::default().instrument(model, size).and_then(Result::ok);

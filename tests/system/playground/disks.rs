@@ -82,7 +82,7 @@ fn first_edit_of_a_prepared_run_waits_for_the_users_election() {
     set_servers(&mut model, "5");
     let logs = ["1123", "112", "112222", "11233", "11"];
     edit(&mut model, &Vec::from_iter(logs.into_iter().enumerate().map(|(row, log)| (row, 0, log)))).unwrap();
-    assert!(empty::is_on(&model) && model.position().turn == 0 && model.status.contains("“Prepared run”"));
+    assert!(empty::is_on(&model) && model.position().turn == 0 && model.status().contains("“Prepared run”"));
     model.dispatch(Msg::Act(Act::Timeout(NodeId(1))));
     model.dispatch(Msg::ToEnd);
     let trace = model.trace();
@@ -212,7 +212,7 @@ fn lower_count_sets_aside_the_disks_of_its_nodes_and_the_votes_for_them() {
     set_servers(&mut model, "3");
     assert_eq!(given(&model), ["S1.term=2", "S2.vote=1"]);
     assert_eq!(disks::form(&model).unwrap().columns[2].options.len(), 4);
-    assert!(model.status.contains("kept until they return"), "{}", model.status);
+    assert!(model.status().contains("kept until they return"), "{}", model.status());
     let mut visited = super::addresses::visit(&super::addresses::fragment(&model));
     set_servers(&mut visited, "5");
     undo::undo(&mut model);
@@ -261,7 +261,7 @@ fn composed_run_survives_its_address_a_session_and_the_command_line() {
     let write = Act::Order { node: NodeId(5), what: "write".to_owned(), number: 7 };
     for act in [Act::Timeout(NodeId(1)), write, Act::Crash(VEGA), Act::Wipe(VEGA)] {
         model.dispatch(Msg::Act(act.clone()));
-        assert!(model.spec().tape.actions().iter().any(|it| it.act == act), "{act:?}: {}", model.status);
+        assert!(model.spec().tape.actions().iter().any(|it| it.act == act), "{act:?}: {}", model.status());
         model.dispatch(Msg::Step);
     }
     model.dispatch(Msg::ToEnd);

@@ -288,7 +288,11 @@ fn a_crash_and_a_partition_are_named_as_causes() {
 fn another_outcome_changes_the_result_and_can_be_undone() {
     let mut model = opened(CHECKOUT);
     drawing::another_outcome(&mut model);
-    assert!(model.status.starts_with("Without faults, every run has the same outcome"), "{}", model.status);
+    assert!(
+        model.status().starts_with("Without faults, every run has the same outcome"),
+        "{}",
+        model.status()
+    );
     fit::flip(&mut model, "reliable", false);
     let first = (story(&model), model.trace().hash());
     drawing::another_outcome(&mut model);

@@ -201,7 +201,7 @@ fn pictures(model: &Model) -> [Drawing; 2] {
 
 /// Returns everything that the Lab shows about the run.
 fn seen(model: &Model) -> impl PartialEq + std::fmt::Debug + use<> {
-    let texts = (screen::caption(model), effect::sentence(model), model.status.clone());
+    let texts = (screen::caption(model), effect::sentence(model), model.status());
     let activity: u32 = screen::strip(model).bins.iter().sum();
     assert!(activity as usize <= model.trace().len(), "the slider shows later events");
     (texts, protocol::properties(model), screen::events(model, 0, usize::MAX).rows, pictures(model))

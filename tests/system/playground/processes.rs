@@ -55,9 +55,9 @@ fn the_user_cannot_disturb_a_call_within_a_process_and_nobody_retries_it() {
     lose(&mut model, "pay");
     answers::set(&mut model, &[], &[Answer::SameProcess(["Page", "Cart", "Till"].map(str::to_owned).into())]);
     assert_eq!(count(&model, "done"), 1);
-    assert!(model.status.contains("were removed"), "{}", model.status);
+    assert!(model.status().contains("were removed"), "{}", model.status());
     lose(&mut model, "pay");
-    assert!(model.status.starts_with("Cart and Till run in one process"), "{}", model.status);
+    assert!(model.status().starts_with("Cart and Till run in one process"), "{}", model.status());
     assert!(edits::of_message(&model, named(&model, "pay")).iter().all(|it| it.edit.is_none()));
     assert!(model.engine().check(&Act::Cut { from: NodeId(0), to: NodeId(1), one_way: false }).is_err());
     assert_eq!(partition::groups(&model), [&PROCESS[..], &[BANK]]);

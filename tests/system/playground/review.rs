@@ -232,7 +232,7 @@ fn lanes_in_one_process_leave_no_question_open() {
     let question = asked(&model).remove(0);
     review::play(&mut model, &question);
     review::answer(&mut model, &question, Status::SameProcess);
-    assert!(model.status.starts_with("Editor and History share a process"), "{}", model.status);
+    assert!(model.status().starts_with("Editor and History share a process"), "{}", model.status());
     assert!(!review::is_shown(&model, &question) && !screen::caption(&model).is_failure);
     undo::undo(&mut model);
     assert!(review::is_shown(&model, &question) && question.status(&plan(&model)) == Status::Open);

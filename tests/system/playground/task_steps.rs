@@ -205,7 +205,7 @@ fn given_faults_are_locked_and_an_unlocked_setting_restores_the_property() {
     edits::apply(&mut model, &Edit::Remove(0));
     model.dispatch(Msg::ToEnd);
     model.dispatch(Msg::Network(NetworkMsg::Toggle(lost)));
-    assert!(model.status.contains("locked actions"), "{}", model.status);
+    assert!(model.status().contains("locked actions"), "{}", model.status());
     model.dispatch(Msg::Act(Act::Restart(node(&model, "M3"))));
     assert_eq!(attempt(&model), given);
     assert!(actions::named_repairs(&model).is_empty() && edits::of_message(&model, lost).is_empty());

@@ -36,7 +36,7 @@ fn letter_lost() -> Model {
     let letter = model.engine().in_flight().first().expect("both letters are on their way").name;
     model.dispatch(Msg::Act(Act::Drop(letter)));
     steps(&mut model, 6);
-    assert_eq!(model.history().branches().len(), 2, "{}", model.status);
+    assert_eq!(model.history().branches().len(), 2, "{}", model.status());
     compare(&mut model, CompareTarget::Branch(BranchId(0)));
     model
 }
@@ -63,7 +63,7 @@ fn comparing_branches_reports_where_they_diverge() {
         "{}",
         comparison.says
     );
-    assert_eq!(model.status, comparison.says);
+    assert_eq!(model.status(), comparison.says);
     let (here, there) = (event_counts(model.trace()), event_counts(other(&model).trace()));
     let beyond = |one: &BTreeMap<_, usize>, other: &BTreeMap<_, usize>| -> usize {
         one.iter().map(|(act, count)| count.saturating_sub(other.get(act).copied().unwrap_or(0))).sum()
@@ -148,11 +148,11 @@ fn invalid_comparison_target_leaves_the_current_comparison_unchanged() {
         ("#v1:zz", "damaged"),
     ] {
         model.dispatch(Msg::Compare(Comparing::With(CompareTarget::Written(text.to_owned()))));
-        assert!(model.status.contains(says), "{text}: {}", model.status);
+        assert!(model.status().contains(says), "{text}: {}", model.status());
         assert_eq!(view(&model).name, "seed 4711", "what was compared stays");
     }
     model.dispatch(Msg::Compare(Comparing::With(CompareTarget::Branch(BranchId(99)))));
-    assert!(model.status.contains("the chosen branch does not exist"), "{}", model.status);
+    assert!(model.status().contains("the chosen branch does not exist"), "{}", model.status());
     assert_eq!(model.others().len(), 1, "what was compared stays");
 }
 
@@ -173,7 +173,7 @@ fn selecting_an_event_also_selects_the_matching_event_in_the_other_run() {
             Standing::Unique => {
                 alone += 1;
                 assert_eq!(model.view.selection, Selection::Nothing);
-                assert!(model.status.ends_with("only in branch 1."), "{}", model.status);
+                assert!(model.status().ends_with("only in branch 1."), "{}", model.status());
             }
         }
     }

@@ -67,7 +67,7 @@ fn hiding_and_then_showing_a_lane_restores_its_position() {
         model.dispatch(Msg::Lane(*node, false));
     }
     assert_eq!(model.view.lanes, [all[all.len() - 1]]);
-    assert!(model.status.contains("lane is the only one shown"), "{}", model.status);
+    assert!(model.status().contains("lane is the only one shown"), "{}", model.status());
 }
 
 #[test]

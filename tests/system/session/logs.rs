@@ -38,7 +38,7 @@ fn imported_log_can_be_searched_and_inspected_like_a_run() {
     let mut model = session();
     model.open_log(file(LOG));
     assert_eq!(
-        model.status,
+        model.status(),
         "Opened two.log, good. It has 3 events on 2 hosts, and 0 errors. The import skipped 0 lines."
     );
     assert_eq!((model.title(), model.trace().names()), ("two.log", &["a".to_owned(), "b".to_owned()][..]));
@@ -46,7 +46,7 @@ fn imported_log_can_be_searched_and_inspected_like_a_run() {
     model.dispatch(Msg::Find(Find::Text("label:hears".to_owned())));
     model.dispatch(Msg::Find(Find::Next));
     assert_eq!((found(&model).count, model.view.selection), (1, Selection::Event(EventId(2))));
-    assert!(model.status.contains("Events in its causal past: 2."), "{}", model.status);
+    assert!(model.status().contains("Events in its causal past: 2."), "{}", model.status());
     let Inspector::Event(event) = screen::inspector(&model) else { panic!("an event is selected") };
     assert_eq!(event.name, "a · 2");
     // The log has no times, so no physical clock readings are shown.
@@ -138,9 +138,9 @@ fn simulation_commands_on_a_log_are_rejected_with_a_reason() {
         Msg::Seed("5".to_owned()),
     ];
     for msg in refused {
-        model.status.clear();
+        model.announce("");
         model.dispatch(msg.clone());
-        assert!(model.status.contains("cannot be run"), "{msg:?}: {}", model.status);
+        assert!(model.status().contains("cannot be run"), "{msg:?}: {}", model.status());
         assert_eq!((model.trace().hash(), &model.view), (trace, &view), "{msg:?}");
         assert!(!model.is_moving());
     }
@@ -220,10 +220,10 @@ fn log_can_be_searched_for_a_drawn_message_pattern() {
     assert_eq!(model.view.selection, Selection::Event(EventId(0)));
     assert!(
         model
-            .status
+            .status()
             .starts_with("Match 1 of 1. These events match the search pattern: a · 1, b · 1, a · 2. "),
         "{}",
-        model.status
+        model.status()
     );
     // Switching executions updates the matches, and a text query replaces the drawn pattern.
     model.dispatch(Msg::Execution(1));
@@ -231,7 +231,7 @@ fn log_can_be_searched_for_a_drawn_message_pattern() {
     model.dispatch(Msg::Find(Find::Text("label:begins".to_owned())));
     assert_eq!(found(&model).says, "1 event matches.");
     model.find_drawn(&shape(&"a -> b\n".repeat(20)));
-    assert!(found(&model).problem.is_some_and(|why| why.contains("16")), "{}", model.status);
+    assert!(found(&model).problem.is_some_and(|why| why.contains("16")), "{}", model.status());
 }
 
 /// A log with two executions of one protocol. In the second, host `b` gives a different reply and host `c` is
@@ -247,7 +247,7 @@ fn two_executions_of_a_log_can_be_compared() {
     let axis = model.view.axis;
     model.dispatch(Msg::Compare(Comparing::With(CompareTarget::Execution(1))));
     let view = screen::comparison(&model, 0).expect("they stand side by side");
-    assert_eq!((view.name.as_str(), model.status.as_str()), ("bad", view.says.as_str()));
+    assert_eq!((view.name.as_str(), model.status().as_str()), ("bad", view.says.as_str()));
     // Only the first execution has b's "answers yes" and c's event. Only the second has b's "answers no". The
     // "hears" event is in both, with different causal pasts.
     assert_eq!(view.counts, [2, 1, 1], "{}", view.says);
@@ -259,7 +259,7 @@ fn two_executions_of_a_log_can_be_compared() {
     );
     assert_eq!(model.others()[0].trace().len(), 3);
     model.dispatch(Msg::Compare(Comparing::Select(0, EventId(1))));
-    assert!(model.status.ends_with("only in bad."), "{}", model.status);
+    assert!(model.status().ends_with("only in bad."), "{}", model.status());
     // The events of b and c differ between the executions, but those of a are identical.
     model.dispatch(Msg::ViewAs(ViewAs::Node(NodeId(0), Sight::Saw)));
     assert!(
@@ -278,7 +278,7 @@ fn two_executions_of_a_log_can_be_compared() {
         (CompareTarget::Seeds, "Choose another execution from the same log"),
     ] {
         model.dispatch(Msg::Compare(Comparing::With(against)));
-        assert!(model.status.contains(why), "{}", model.status);
+        assert!(model.status().contains(why), "{}", model.status());
     }
     // Switching executions ends the comparison. Comparing in the other direction also uses the whole of the
     // other execution.
@@ -308,18 +308,18 @@ fn comparison_of_long_executions_is_computed_incrementally() {
     model.open_log(file(&log));
     model.dispatch(Msg::Compare(Comparing::With(CompareTarget::Execution(1))));
     let says = "Comparing this run with two. There are many events, so this may take a moment.";
-    assert_eq!((model.status.as_str(), model.is_moving()), (says, true));
+    assert_eq!((model.status().as_str(), model.is_moving()), (says, true));
     assert!(model.comparison(0).is_none() && screen::comparison(&model, 0).is_none());
     assert!(model.other_view(0).is_none());
     let mut ticks = 0;
     while model.is_moving() {
-        assert_eq!(model.status, says, "after {ticks} ticks");
+        assert_eq!(model.status(), says, "after {ticks} ticks");
         tick(&mut model);
         ticks += 1;
     }
     assert!(ticks > 10, "{ticks}");
     let compared = screen::comparison(&model, 0).expect("they are compared");
-    assert_eq!((&model.status, compared.counts), (&compared.says, [1, 1, 10_000 - 5_000]));
+    assert_eq!((&model.status(), compared.counts), (&compared.says, [1, 1, 10_000 - 5_000]));
     let other = model.others()[0].trace();
     let direct = Comparison::of(model.trace(), other);
     assert_eq!((direct.counts(), compared.rows.len(), compared.more), (compared.counts, 200, 5_002 - 200));
@@ -335,12 +335,12 @@ fn comparison_of_long_executions_is_computed_incrementally() {
     assert_eq!(model.others()[0].stamp("lamport", EventId(19_999)), "10000");
     // A status message set during the comparison is not overwritten when the comparison finishes.
     model.dispatch(Msg::Compare(Comparing::With(CompareTarget::Execution(2))));
-    assert!(model.status.starts_with("Comparing this run with two, three."), "{}", model.status);
+    assert!(model.status().starts_with("Comparing this run with two, three."), "{}", model.status());
     tick(&mut model);
     model.dispatch(Msg::Select(Selection::Event(EventId(3))));
-    let selected = model.status.clone();
+    let selected = model.status();
     settle(&mut model);
-    assert_eq!(model.status, selected);
+    assert_eq!(model.status(), selected);
     assert_eq!(screen::comparison(&model, 1).map(|view| view.counts), Some([1, 1, 4_000]));
     // The displayed and compared executions can swap roles.
     model.dispatch(Msg::Execution(1));

@@ -101,7 +101,7 @@ fn selecting_two_events_shows_how_they_are_causally_related() {
         look(&mut model, ViewMsg::Second(Some(second)));
         let view = screen::second(&model).expect("both are there");
         assert_eq!(view.relation, relation, "{}", view.says);
-        assert_eq!(view.says, model.status);
+        assert_eq!(view.says, model.status());
         let steps: Vec<EventId> = view.chain.iter().map(|cause| cause.event).collect();
         let is_step = |pair: &[EventId]| model.trace().causes(pair[1]).any(|cause| cause == pair[0]);
         assert!(steps.windows(2).all(is_step), "every step is a cause: {steps:?}");
@@ -177,7 +177,7 @@ fn inconsistent_cut_can_be_extended_to_a_consistent_cut() {
     look(&mut model, ViewMsg::SetCut(node, own));
     let cut = screen::cut(&model).expect("it was made");
     assert!(!cut.is_consistent && cut.says.starts_with("The cut is inconsistent:"), "{} {broken}", cut.says);
-    assert_eq!(model.status, cut.says, "it is read aloud");
+    assert_eq!(model.status(), cut.says, "it is read aloud");
     look(&mut model, ViewMsg::ExtendCut);
     let cut = screen::cut(&model).expect("it was made");
     assert!(cut.is_consistent);

@@ -96,8 +96,8 @@ fn changing_a_parameter_preserves_the_selected_event_and_manual_faults() {
     let Selection::Event(found) = model.view.selection else { panic!("{:?}", model.view.selection) };
     assert_eq!(model.trace().message(found).map(|m| model.trace().message_ref(m, 0)), Some(letter.name));
     let message = model.trace().message(found).expect("a letter");
-    assert_eq!(model.trace().state(message), MessageState::Lost, "{}", model.status);
-    assert!(!model.status.contains("could not be repeated in the changed run"), "{}", model.status);
+    assert_eq!(model.trace().state(message), MessageState::Lost, "{}", model.status());
+    assert!(!model.status().contains("could not be repeated in the changed run"), "{}", model.status());
 }
 
 #[test]
@@ -115,9 +115,9 @@ fn intervention_that_cannot_be_replayed_is_reported() {
         },
     ));
     assert!(
-        model.status.contains("could not be repeated in the changed run: message number 2"),
+        model.status().contains("could not be repeated in the changed run: message number 2"),
         "{}",
-        model.status
+        model.status()
     );
 }
 
@@ -127,8 +127,8 @@ fn status_explains_when_toggling_a_fault_has_no_effect() {
         let mut model = ended();
         let is_held = model.engine().fault(entry.id).expect("a fault").0;
         model.dispatch(Msg::Assume(entry.id.into(), !is_held));
-        let says_why = model.status.contains("makes no difference: ");
-        assert_eq!(says_why, model.ghost().is_none(), "{}: {}", entry.id, model.status);
+        let says_why = model.status().contains("makes no difference: ");
+        assert_eq!(says_why, model.ghost().is_none(), "{}: {}", entry.id, model.status());
     }
 }
 
@@ -190,7 +190,11 @@ fn node_owners_are_shown_while_there_is_more_than_one_administrator() {
     let foreign = rows[1].nodes[0];
     model.dispatch(Msg::Step);
     model.dispatch(Msg::Act(Act::Crash(foreign)));
-    assert!(model.status.contains(rows[1].name) && model.status.contains(rows[0].name), "{}", model.status);
+    assert!(
+        model.status().contains(rows[1].name) && model.status().contains(rows[0].name),
+        "{}",
+        model.status()
+    );
     model.dispatch(Msg::Select(Selection::Node(foreign)));
     let Inspector::Node(seen) = screen::inspector(&model) else { panic!("a node was selected") };
     assert!(
@@ -202,10 +206,10 @@ fn node_owners_are_shown_while_there_is_more_than_one_administrator() {
 fn invalid_parameter_or_seed_is_rejected_with_a_message() {
     let mut model = letters();
     model.dispatch(Msg::Dial("reliable.loss".into(), -1));
-    assert!(model.status.contains("reliable.loss") && model.status.contains("-1"), "{}", model.status);
+    assert!(model.status().contains("reliable.loss") && model.status().contains("-1"), "{}", model.status());
     model.dispatch(Msg::Dial("reliable.colour".into(), 1));
-    assert!(model.status.contains("no setting"), "{}", model.status);
+    assert!(model.status().contains("no setting"), "{}", model.status());
     model.dispatch(Msg::Seed("seven".into()));
-    assert!(model.status.contains("seven"), "{}", model.status);
+    assert!(model.status().contains("seven"), "{}", model.status());
     assert_eq!(hash(&model), hash(&letters()));
 }

@@ -93,7 +93,7 @@ fn link_with_too_many_compared_runs_or_an_overlong_name_is_rejected() {
         compare_with(&mut model, CompareTarget::Written((100 + seed).to_string()));
     }
     assert_eq!(model.others().len(), MAX_BESIDE);
-    assert!(model.status.contains("which is the maximum"), "{}", model.status);
+    assert!(model.status().contains("which is the maximum"), "{}", model.status());
     let mut link = model.link();
     let first = link.view.beside.rivals[0].clone();
     link.view.beside.rivals.push(first.clone());
@@ -138,7 +138,7 @@ fn comparing_seeds_adds_runs_for_the_next_five_seeds() {
         marked += 1;
     }
     assert!(marked > 0, "chance differs");
-    assert!(model.status.starts_with("This run is compared with seed "), "{}", model.status);
+    assert!(model.status().starts_with("This run is compared with seed "), "{}", model.status());
 }
 
 #[test]
@@ -150,7 +150,7 @@ fn runs_for_each_value_of_a_parameter_can_be_compared_side_by_side() {
     assert_eq!(names(&model)[0], "none");
     for bad in ["real-causes.nothing", "reliable.loss"] {
         compare_with(&mut model, CompareTarget::Dial(bad.to_owned()));
-        assert!(model.status.starts_with("Cannot compare these runs: "), "{}", model.status);
+        assert!(model.status().starts_with("Cannot compare these runs: "), "{}", model.status());
     }
 }
 

@@ -39,7 +39,7 @@ pub fn take_over(model: &mut Model) {
     if matches!(model.pace, Pace::Towards(_)) {
         model.tick(Duration::ZERO, MAX_TURNS);
     }
-    model.status = queries::last_turn(model);
+    model.announce(queries::last_turn(model));
     model.continued = of_order(model);
     if model.continued.is_some() {
         model.view.selection = Selection::Nothing;

@@ -86,7 +86,7 @@ pub fn tap(model: &mut Model, event: EventId) {
     };
     model.dispatch(Msg::Select(Selection::Event(tapped)));
     if let Some(says) = comparison(model, &dots) {
-        model.status = says;
+        model.announce(says);
     }
 }
 

@@ -26,11 +26,11 @@ use super::effect::impact::impacts;
 use super::undo::ChangeKind;
 use super::{effect, fit, protocol};
 use crate::logic::address::link::NO_HASH;
-use crate::logic::presenter::Presenter;
 use crate::logic::queries::Caption;
 use crate::logic::screens::editor::{self, Stamps};
 pub(crate) use crate::state::lab::drawing::comparison;
 pub use crate::state::lab::drawing::current;
+use crate::state::status::Status;
 use crate::{Link, Model, Msg, Selection, ViewAs};
 
 /// The number of seeds that *Another outcome* tries with one choice of fault settings.
@@ -125,9 +125,9 @@ fn run_plan(model: &mut Model, plan: Plan) -> Result<(), String> {
         remarks.push(say!("drawing.kept"));
     }
     if remarks.is_empty() {
-        model.status = model.caption_text();
+        model.status = Status::Caption;
     } else {
-        model.status = remarks.join(" ");
+        model.announce(remarks.join(" "));
         effect::record_status(model);
     }
     Ok(())
@@ -248,7 +248,7 @@ fn load_another_outcome(model: &mut Model, open: &Protocol) {
     let shown = model.spec();
     let faults = enabled_faults(&shown);
     if faults.is_empty() {
-        model.status = say!("drawing.no-fault").to_owned();
+        model.announce(say!("drawing.no-fault"));
         return effect::record_status(model);
     }
     protocol::show_outcome(model);
@@ -283,7 +283,7 @@ fn load_another_outcome(model: &mut Model, open: &Protocol) {
         }
         found = found.or((result != known).then_some(run));
     }
-    model.status = match found {
+    let status = match found {
         Some(run) => {
             model.view.selection = Selection::Nothing;
             model.view.second = None;
@@ -293,5 +293,6 @@ fn load_another_outcome(model: &mut Model, open: &Protocol) {
         }
         None => say!("drawing.no-other-outcome", n = SEEDS),
     };
+    model.announce(status);
     effect::record_status(model);
 }

@@ -31,7 +31,7 @@ use crate::{Model, Msg, Selection, ViewAs};
 pub(crate) fn record_status(model: &mut Model) {
     let effect = || Effect {
         run: model.spec(),
-        says: model.status.clone(),
+        says: model.status.text().to_owned(),
         missing: Vec::new(),
         actions: model.position().actions,
         fault: None,

@@ -54,7 +54,7 @@ pub(crate) fn play(model: &mut Model) {
     while model.position().turn < MAX_SKIPPED && is_blank(model.trace()) && model.advance().is_ok() {}
     model.page.pacing = Some(Pacing::default());
     model.pace = Pace::Playing(model.shown_now());
-    model.status = say!("update.running-by-events").to_owned();
+    model.announce(say!("update.running-by-events"));
 }
 
 /// Continues playback from the time `shown`, executing at most `max_turns` turns.

@@ -35,12 +35,12 @@ use super::rules::predict;
 use super::undo::ChangeKind;
 use super::{drawing, effect, loaded, pacing, scenario};
 use crate::logic::lesson::{protocol_task, tidying};
-use crate::logic::presenter::Presenter;
 use crate::logic::queries::Caption;
 pub use crate::state::lab::protocol::current;
 use crate::state::lab::protocol::{OpenProtocol, RunPoint};
 use crate::state::lab::timeline::Timeline;
 use crate::state::session::schedule::{Carried, Carrier, Schedule, Source};
+use crate::state::status::Status;
 use crate::state::view::view_of;
 use crate::{LessonMsg, Link, Model, Msg, Pace, Panel, Selection, View, ViewAs, restore};
 
@@ -123,7 +123,7 @@ pub(crate) fn healthy(protocol: Arc<Protocol>) -> Model {
     let mut model = Model::of(protocol.run.spec.clone(), first_view(&protocol));
     model.protocol = Some(OpenProtocol::new(protocol));
     show_outcome(&mut model);
-    model.status = model.caption_text();
+    model.status = Status::Caption;
     model
 }
 
@@ -236,7 +236,7 @@ fn replace(model: &mut Model, run: &RunSpec, status: String, stays_held: bool) {
         model.load_run(run);
     });
     hold::show_changed(model, stays_held);
-    model.status = status;
+    model.announce(status);
     effect::record_status(model);
     predict::restart(model);
     protocol_task::judge(model);

@@ -64,7 +64,7 @@ pub(super) fn replace_run(model: &mut Model, run: &RunSpec, status: String) {
         model.load_run(run);
     });
     protocol::update_ghost(model);
-    model.status = status;
+    model.announce(status);
     effect::record_status(model);
 }
 

@@ -141,7 +141,7 @@ pub fn undo(model: &mut Model) {
         model.step_kind().run_changed(model);
     }
     model.sync_compared_runs();
-    model.status = say!("lab.undone").to_owned();
+    model.announce(say!("lab.undone"));
     super::effect::record_status(model);
     super::rules::predict::reopen(model);
     if keeps_panel {

@@ -38,7 +38,7 @@ impl Model {
                 self.lesson.set_frame(Some((TrueTime::ZERO, end + Duration((end.0 / 14).max(1)))));
             }
             let (row, column) = (translate(board.rows[row].title), translate(board.columns[column].title));
-            self.status = format!("{row}; {column}: {}", queries::last_turn(self));
+            self.announce(format!("{row}; {column}: {}", queries::last_turn(self)));
         }
     }
 

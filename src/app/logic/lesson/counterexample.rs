@@ -86,7 +86,7 @@ impl Model {
         let from = window.filter(|_| keeps_start).map_or(TrueTime::ZERO, |(from, _)| from.min(end));
         self.lesson.set_frame(narrated.or(Some((from, end + Duration((end.since(from).0 / 14).max(1))))));
         self.caveat.clear();
-        self.status = queries::last_turn(self);
+        self.announce(queries::last_turn(self));
         if let Some(shown) = shown {
             // The step's filters and highlights apply only to its own run.
             let PictureSpec { clock, hides_proof, .. } = shown.picture;
@@ -156,7 +156,7 @@ impl Model {
         self.session.rest_at(TrueTime::ZERO);
         self.seek(at);
         self.view.selection = selection;
-        self.status = text;
+        self.announce(text);
     }
 
     /// Returns the run whose settings a new counterexample search should use. This is normally the current

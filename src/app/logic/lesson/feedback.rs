@@ -27,7 +27,7 @@ impl Model {
             None => [verdict, result.clone(), String::new()],
         };
         let parts = parts.iter().filter(|html| !html.is_empty());
-        self.status = parts.map(|html| plain(html)).collect::<Vec<_>>().join(" ");
+        self.announce(parts.map(|html| plain(html)).collect::<Vec<_>>().join(" "));
     }
 }
 

@@ -65,7 +65,7 @@ impl Model {
                 }
                 if is_left && continued::pictures_step(self) {
                     // The step's status message refers to buttons that the Lab does not show.
-                    self.status = queries::last_turn(self);
+                    self.announce(queries::last_turn(self));
                 }
             }
             LessonMsg::Calm(is_calm) => self.lesson.set_calm(is_calm),

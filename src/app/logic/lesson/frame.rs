@@ -150,7 +150,7 @@ impl Model {
             run.seek(after_turn(run.engine(), turn.unwrap_or(0))).map(|()| _ = is_due(run, instant))
         });
         if let Err(ended) = reached {
-            self.status = ended.to_string();
+            self.announce(ended.to_string());
         }
     }
 
@@ -188,7 +188,7 @@ impl Model {
             (end, events)
         });
         if end.at == here {
-            self.status = Ended::Idle.to_string();
+            self.announce(Ended::Idle.to_string());
             return;
         }
         let plan = if self.present_run().is_some_and(|shown| shown.picture.chart.is_some()) {

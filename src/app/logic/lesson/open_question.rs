@@ -230,13 +230,13 @@ fn return_to(model: &mut Model, stop: Stop) {
         model.run_up_to(stop.now);
     }
     model.session.rest_at(stop.now);
-    model.status = queries::last_turn(model);
+    model.announce(queries::last_turn(model));
     model.follow_chart();
 }
 
 fn ask_for_answer(model: &mut Model) {
     model.caveat = say!("first-try.answer-first").to_owned();
-    model.status.clone_from(&model.caveat);
+    model.announce(model.caveat.clone());
 }
 
 impl Model {

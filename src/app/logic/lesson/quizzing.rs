@@ -44,16 +44,17 @@ impl Model {
 
     fn ask(&mut self, seen: &[EventId]) {
         let kinds = self.quiz_kinds();
-        self.status = match self.lesson.next_question(kinds, &self.session, seen, &mut self.view) {
+        let status = match self.lesson.next_question(kinds, &self.session, seen, &mut self.view) {
             Ok(()) => quiz::quiz(self).map_or_else(String::new, |quiz| quiz.asks),
             Err((_, 0)) => say!("quiz.there-is-too-little").to_owned(),
             Err((right, from)) => say!("quiz.the-quiz-is-over", right, from),
         };
+        self.announce(status);
     }
 
     fn answer(&mut self, nth: usize) {
         if self.lesson.answer_question(nth, self.session.causality(), &mut self.view) {
-            self.status = quiz::quiz(self).map_or_else(String::new, |quiz| quiz.says);
+            self.announce(quiz::quiz(self).map_or_else(String::new, |quiz| quiz.says));
         }
     }
 }

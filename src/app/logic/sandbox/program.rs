@@ -113,7 +113,7 @@ impl Model {
             (self.view.selection, self.view.second, self.view.cut) = (Selection::Nothing, None, None);
             self.view_history = ViewHistory::default();
             // It may quote a line of the former program.
-            self.status.clear();
+            self.announce("");
         }
         self.change_session(|session| session.load(run));
     }

@@ -191,7 +191,7 @@ impl Model {
                 self.show_instrument(None);
                 self.play_to_end(&failure.run);
                 self.note_failure(Some(failure.number));
-                self.status = failure.breach.sentence;
+                self.announce(failure.breach.sentence);
             }
             SubmissionResult::Passed(pass) => {
                 self.play_to_end(&first);

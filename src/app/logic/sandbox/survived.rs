@@ -6,9 +6,9 @@ use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_engine::sim::{Position, Trace};
 use lightcone_words::say;
 
-use crate::logic::presenter::Presenter;
 use crate::logic::queries::Caption;
 use crate::logic::queries::subject::Subject;
+use crate::state::status::Status;
 use crate::state::titles;
 use crate::{Model, Pace, Selection, View};
 
@@ -32,7 +32,7 @@ pub fn show(model: &mut Model, searched: &RunSpec, tried: u64) {
     model.session.set_ghost(None);
     model.show_whole_run();
     model.sync_compared_runs();
-    model.status = model.caption_text();
+    model.status = Status::Caption;
 }
 
 /// Returns the learner's own run, position and view, if they have been set aside to show an example of faults

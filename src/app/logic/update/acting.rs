@@ -27,7 +27,7 @@ impl Model {
         }
         match self.engine().check(act).and_then(|()| self.wait(shown)).and_then(|()| self.act(act)) {
             Ok(()) => {
-                self.status = queries::done(self, act);
+                self.announce(queries::done(self, act));
                 self.note_stop();
                 // When the learner acts as the network, the result is not evaluated until the run continues.
                 if self.beat().is_none() {
@@ -35,7 +35,7 @@ impl Model {
                     self.show_what_follows(true);
                 }
             }
-            Err(why) => self.status = say!("update.that-cannot-be-done", why),
+            Err(why) => self.announce(say!("update.that-cannot-be-done", why)),
         }
     }
 
@@ -71,9 +71,9 @@ impl Model {
         self.pace = Pace::Still;
         match self.change_run(ChangeKind::Edit, |model| model.act(act)) {
             // If this act was applied before, the tape may have further actions at this position.
-            Ok(()) if self.session.has_action_here() => self.status = queries::done(self, act),
+            Ok(()) if self.session.has_action_here() => self.announce(queries::done(self, act)),
             Ok(()) => self.step(),
-            Err(why) => self.status = say!("update.that-cannot-be-done", why),
+            Err(why) => self.announce(say!("update.that-cannot-be-done", why)),
         }
     }
 }

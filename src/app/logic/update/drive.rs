@@ -91,7 +91,7 @@ impl Model {
             // Seeking within the recorded turns is fast, so do that immediately.
             let _ = self.wind(|run| run.seek(Position { turn: recorded, actions: 0 }));
         }
-        self.status = say!("drive.on-the-way-to", turn = to.turn);
+        self.announce(say!("drive.on-the-way-to", turn = to.turn));
         self.pace = Pace::Towards(Journey { to, why });
     }
 
@@ -115,18 +115,18 @@ impl Model {
     fn arrive(&mut self, why: &SeekReason, reached: Result<(), Ended>) {
         self.pace = Pace::Still;
         let happened = queries::last_turn(self);
-        self.status = match why {
+        self.announce(match why {
             SeekReason::Turn => happened,
             SeekReason::Link(_) => say!("drive.the-link-is-open", happened),
             SeekReason::Session => say!("drive.where-you-left-it", happened),
             SeekReason::Branch(branch) => say!("drive.branch", branch = branch.0 + 1, happened),
-        };
+        });
         match (why, reached) {
             (SeekReason::Link(_), Err(ended)) => {
                 self.notice(say!("drive.the-run-ends-before", ended));
             }
             (SeekReason::Turn | SeekReason::Session | SeekReason::Branch(_), Err(ended)) => {
-                self.status = ended.to_string();
+                self.announce(ended.to_string());
             }
             (SeekReason::Link(hash), Ok(())) if *hash != NO_HASH && self.trace().hash().short() != *hash => {
                 self.notice(say!("drive.this-run-differs-from").to_owned());
@@ -141,7 +141,7 @@ impl Model {
         let (kept, here) = (self.trace().kept_turns(), self.position().turn);
         if here < kept {
             self.seek(Position { turn: kept, actions: self.engine().tape().actions().len() });
-            self.status = queries::last_turn(self);
+            self.announce(queries::last_turn(self));
             self.note_stop();
         } else {
             self.run_until(Until::End);
@@ -151,7 +151,7 @@ impl Model {
     pub(crate) fn run_until(&mut self, until: Until) {
         let says = until.says(|node| self.shown_name(node).to_owned());
         self.pace = Pace::Until(until);
-        self.status = say!("drive.running-until", says);
+        self.announce(say!("drive.running-until", says));
     }
 
     pub(crate) fn tick(&mut self, passed: Duration, max_turns: u32) {
@@ -195,7 +195,7 @@ impl Model {
                     events = self.trace().len(),
                     here = self.position().turn
                 ));
-                self.status = queries::last_turn(self);
+                self.announce(queries::last_turn(self));
                 self.note_stop();
             }
             Pace::Towards(journey) => self.tick_towards(journey, max_turns),
@@ -212,7 +212,7 @@ impl Model {
                 if *until != Until::End {
                     let says = until.says(|node| self.shown_name(node).to_owned());
                     self.pace = Pace::Still;
-                    self.status = say!("drive.it-did-not-come", ended, says);
+                    self.announce(say!("drive.it-did-not-come", ended, says));
                     return self.note_stop();
                 }
                 return self.end(&ended);
@@ -223,7 +223,7 @@ impl Model {
                 }
             } else if let Some(event) = until.met(self.engine(), self.causality(), first) {
                 self.pace = Pace::Still;
-                self.status = queries::last_turn(self);
+                self.announce(queries::last_turn(self));
                 self.view.selection = Selection::Event(event);
                 return self.note_stop();
             }
@@ -245,7 +245,7 @@ impl Model {
             scenes::Verdict::Holds | scenes::Verdict::Undecided => None,
         });
         if let Some((says, event)) = broken {
-            self.status = say!("drive.broken", says);
+            self.announce(say!("drive.broken", says));
             self.view.selection = event.map_or(Selection::Nothing, Selection::Event);
         }
         self.note_stop();
@@ -256,7 +256,7 @@ impl Model {
         if !self.guide().is_shown {
             self.step_kind().run_changed(self);
         }
-        self.status = ended.to_string();
+        self.announce(ended.to_string());
         self.note_stop();
     }
 }

@@ -41,7 +41,7 @@ impl Model {
                     Ok(query) => (query, None),
                     Err(problem) => (Query::default(), Some(problem.to_string())),
                 };
-                self.status = found(self).says;
+                self.announce(found(self).says);
             }
             Find::Next => self.select_match(true),
             Find::Previous => self.select_match(false),
@@ -56,7 +56,7 @@ impl Model {
             Ok(pattern) => (Query::drawn(), Some(pattern), None),
             Err(bad) => (Query::default(), None, Some(say!("finder.that-cannot-be-looked", bad))),
         };
-        self.status = found(self).says;
+        self.announce(found(self).says);
     }
 
     fn matches(&self) -> Option<&Matches> {
@@ -81,10 +81,14 @@ impl Model {
     fn select_match(&mut self, is_next: bool) {
         if let Some(event) = nearest(self, is_next) {
             self.view.selection = Selection::Event(event);
-            self.status =
-                format!("{} {}{}", found(self).says, self.describe_match(event), queries::selected(self));
+            self.announce(format!(
+                "{} {}{}",
+                found(self).says,
+                self.describe_match(event),
+                queries::selected(self)
+            ));
         } else {
-            self.status = found(self).says;
+            self.announce(found(self).says);
         }
     }
 

@@ -59,14 +59,14 @@ impl Model {
         let Some(message) = message_named(self.trace(), name).filter(|_| self.is_network()) else { return };
         if let Err(why) = self.engine().check_processes(&Act::Drop(name)) {
             self.caveat = why;
-            return self.status.clone_from(&self.caveat);
+            return self.announce(self.caveat.clone());
         }
         let act = match what {
             NetworkMsg::Toggle(_) if self.is_dropped(name) => None,
             NetworkMsg::Toggle(_) if self.trace().state(message) == MessageState::Lost => {
                 self.view.selection = Selection::Message(message);
                 self.caveat = say!("network.not-yours").to_owned();
-                return self.status.clone_from(&self.caveat);
+                return self.announce(self.caveat.clone());
             }
             NetworkMsg::Toggle(_) => Some(Act::Drop(name)),
             NetworkMsg::Delay(_, by) => (by > Duration::ZERO).then_some(Act::Delay(name, by)),

@@ -19,7 +19,7 @@ impl Model {
     pub(crate) fn preset(&mut self, title: &str, preset: &Settings) {
         let says = match self.settings_in_words(preset) {
             Ok(words) => format!("{title}. {words}"),
-            Err(why) => return self.status = say!("presets.that-cannot-be-done", why),
+            Err(why) => return self.announce(say!("presets.that-cannot-be-done", why)),
         };
         if self.is_from_now_on && self.position() != Position::default() {
             return self.change_run(ChangeKind::Edit, |model| model.preset_by_hand(preset, says));
@@ -38,10 +38,10 @@ impl Model {
         let done = acts.iter().try_for_each(|act| self.engine().check(act)).and_then(|()| self.wait(shown));
         match done.and_then(|()| acts.iter().try_for_each(|act| self.act(act))) {
             Ok(()) => {
-                self.status = says;
+                self.announce(says);
                 self.note_stop();
             }
-            Err(why) => self.status = say!("presets.that-cannot-be-done-2", why),
+            Err(why) => self.announce(say!("presets.that-cannot-be-done-2", why)),
         }
     }
 
@@ -211,7 +211,7 @@ mod tests {
         let letter = model.engine().in_flight()[0].name;
         model.update(Msg::Act(Act::Drop(letter)));
         let lost = model.trace().fates().last().map(|fate| fate.at);
-        assert_eq!(lost, Some(now + half), "{}", model.status);
+        assert_eq!(lost, Some(now + half), "{}", model.status.text());
         let again = crate::Link::parse(&model.link().write()).expect("its own link");
         assert_eq!(again.spec.tape, *model.engine().tape());
         model.update(Msg::StepBack);
@@ -230,10 +230,15 @@ mod tests {
                 let (before, hash) = (model.settings(), model.trace().hash());
                 let was = screen::assumptions(&model);
                 set(&mut model, preset);
-                assert!(model.is_set(&preset.settings()), "{} after {turns}: {}", preset.id, model.status);
+                assert!(
+                    model.is_set(&preset.settings()),
+                    "{} after {turns}: {}",
+                    preset.id,
+                    model.status.text()
+                );
                 let entry = lightcone_faults::find(preset.breaks[0]).expect("a fault");
-                assert!(model.status.contains(preset.title), "{}", model.status);
-                assert!(model.status.contains(entry.assumption), "{}", model.status);
+                assert!(model.status.text().contains(preset.title), "{}", model.status.text());
+                assert!(model.status.text().contains(entry.assumption), "{}", model.status.text());
                 assert!(screen::transport(&model).can_step_back, "{}", preset.id);
                 model.update(Msg::StepBack);
                 assert_eq!(screen::assumptions(&model), was, "{} after {turns}", preset.id);
@@ -311,18 +316,18 @@ mod tests {
             (0..turns).for_each(|_| model.update(Msg::Step));
             model.update(Msg::Dial("bandwidth.capacity".to_owned(), 9_600));
             assert!(
-                model.status.contains("no effect while “Bandwidth is infinite” is on"),
+                model.status.text().contains("no effect while “Bandwidth is infinite” is on"),
                 "{}",
-                model.status
+                model.status.text()
             );
             model.update(Msg::Assume("bandwidth".to_owned(), false));
             model.update(Msg::Dial("bandwidth.capacity".to_owned(), 9_601));
-            assert!(!model.status.contains("no effect"), "{}", model.status);
+            assert!(!model.status.text().contains("no effect"), "{}", model.status.text());
             model.update(Msg::Dial("bandwidth.capacity".to_owned(), -1));
             assert!(
-                model.status.contains("bandwidth.capacity") && model.status.contains("-1"),
+                model.status.text().contains("bandwidth.capacity") && model.status.text().contains("-1"),
                 "{}",
-                model.status
+                model.status.text()
             );
             assert_eq!(
                 model.engine().fault("bandwidth").map(|(_, dials)| dials[0]),
@@ -341,13 +346,18 @@ mod tests {
             let settings = Settings { dials: [(dial.to_owned(), value)].into(), ..Settings::default() };
             model.update(Msg::Preset("Mine".to_owned(), settings));
             assert!(
-                model.status.starts_with("These settings cannot be applied") && model.status.contains(place),
+                model.status.text().starts_with("These settings cannot be applied")
+                    && model.status.text().contains(place),
                 "{}",
-                model.status
+                model.status.text()
             );
         }
         let settings = Settings { assume: [("gravity".to_owned(), false)].into(), ..Settings::default() };
         model.update(Msg::Preset("Mine".to_owned(), settings));
-        assert!(model.status.contains("no assumption has the id \"gravity\""), "{}", model.status);
+        assert!(
+            model.status.text().contains("no assumption has the id \"gravity\""),
+            "{}",
+            model.status.text()
+        );
     }
 }

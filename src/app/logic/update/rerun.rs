@@ -30,7 +30,7 @@ impl Model {
     pub(crate) fn rerun(&mut self, settings: Settings, change: Change) {
         let mut spec = self.session.spec().clone();
         if let Err(bad) = spec.set(settings) {
-            self.status = say!("whole.that-cannot-be-done", bad);
+            self.announce(say!("whole.that-cannot-be-done", bad));
             return;
         }
         let displaced = displaced::exchange(self.session.spec(), &mut spec, change.dial.as_deref());
@@ -93,22 +93,22 @@ impl Model {
             effect::record_rerun(self, &outcome, &before);
         }
         let why = outcome.is_same.then(|| self.session.why_same(&outcome.change)).flatten();
-        self.status = outcome.change.says;
+        self.announce(outcome.change.says);
         let undone = outcome.missing.join(" ");
         self.caveat = why.into_iter().chain(outcome.missing).collect::<Vec<_>>().join(" ");
         if !self.caveat.is_empty() {
-            self.status += &format!(" {}", self.caveat);
+            self.status.append(&self.caveat);
         }
         if self.pace == Pace::Still {
             self.note_stop();
         }
         let compared = self.position();
-        let change = self.status.clone();
+        let change = self.status.text().to_owned();
         self.step_kind().run_changed(self);
-        if self.status != change && self.guide().is_shown {
+        if self.status.text() != change && self.guide().is_shown {
             // Screen readers announce the change first, and then its result.
             let miss = lesson::plain(&step_view::miss(self));
-            self.status = format!("{change} {}", if miss.is_empty() { &self.status } else { &miss });
+            self.announce(format!("{change} {}", if miss.is_empty() { self.status.text() } else { &miss }));
         }
         if !undone.is_empty() {
             // The feedback on a failed attempt hides the caveat, so it must mention the undone moves itself.

@@ -15,6 +15,7 @@ use crate::state::sandbox::debugger::Debugger;
 use crate::state::sandbox::submission::Submission;
 use crate::state::session::playback::{Pace, Speed};
 use crate::state::session::{Session, record};
+use crate::state::status::Status;
 use crate::state::titles;
 use crate::state::view::finder::Finder;
 use crate::state::view::history::ViewHistory;
@@ -48,7 +49,7 @@ impl Model {
             is_from_now_on: false,
             dialog: None,
             notices: Vec::new(),
-            status: String::new(),
+            status: Status::default(),
             caveat: String::new(),
             view_history: ViewHistory::default(),
             finder: Finder::default(),
@@ -64,7 +65,7 @@ impl Model {
             saved_sessions: BTreeMap::new(),
         };
         model.sync_compared_runs();
-        model.status = say!("model.is-ready-step-or", title = titles::scene(model.scene()));
+        model.announce(say!("model.is-ready-step-or", title = titles::scene(model.scene())));
         model
     }
 
@@ -109,7 +110,7 @@ impl Model {
     /// Seeks to a position in the current branch.
     pub(crate) fn seek(&mut self, to: Position) {
         if let Err(ended) = self.wind(|run| run.seek(to)) {
-            self.status = ended.to_string();
+            self.announce(ended.to_string());
         }
     }
 
@@ -131,7 +132,7 @@ impl Model {
     pub(crate) fn note_stop(&mut self) {
         if let Some(meeting) = self.session.note_stop() {
             let (branch, there) = meeting.there;
-            self.status += &format!(" {}", say!("model.met", branch = branch.0 + 1, turn = there.turn));
+            self.status.append(&say!("model.met", branch = branch.0 + 1, turn = there.turn));
         }
     }
 }

@@ -50,34 +50,34 @@ impl Model {
         match change {
             ViewMsg::FoldIdle(is_on) => {
                 self.view.look.folds_idle = is_on;
-                self.status = say!("looks.folding-idle-stretches", is_on = on(is_on));
+                self.announce(say!("looks.folding-idle-stretches", is_on = on(is_on)));
             }
             ViewMsg::Vertical(is_on) => {
                 self.view.look.is_vertical = is_on;
-                self.status = say!(
+                self.announce(say!(
                     "looks.time-runs",
                     is_on = if is_on { say!("looks.downwards") } else { say!("looks.rightwards") }
-                );
+                ));
             }
             ViewMsg::CollapseLocal(is_on) => {
                 self.view.look.collapses_local = is_on;
-                self.status = say!("looks.runs-of-local-events", is_on = on(is_on));
+                self.announce(say!("looks.runs-of-local-events", is_on = on(is_on)));
             }
             ViewMsg::TalksWith(one) => {
                 let one = one.filter(|node| node.index() < self.trace().nodes());
                 self.view.look.talks_with = one;
-                self.status = match one {
+                self.announce(match one {
                     Some(one) => say!("looks.only-and-those-that", one = self.shown_name(one)),
                     None => say!("looks.all-chosen-lanes-are").to_owned(),
-                };
+                });
             }
             ViewMsg::Group(is_on) => {
                 let groups = if is_on { groups_by_name(self.trace().names()) } else { Vec::new() };
-                self.status = match groups.len() {
+                self.announce(match groups.len() {
                     0 if is_on => say!("looks.no-two-names-differ").to_owned(),
                     0 => say!("looks.every-lane-by-itself").to_owned(),
                     count => say!("looks.groups-of-lanes-one", count),
-                };
+                });
                 self.view.look.groups = groups;
             }
             ViewMsg::MoveLane(node, by) => self.move_lane(node, by),
@@ -95,26 +95,28 @@ impl Model {
                     Some(group) => group.push(node),
                     None => groups.push(vec![other, node]),
                 }
-                self.status = say!(
+                self.announce(say!(
                     "looks.and-are-one-band",
                     node = self.shown_name(node),
                     other = self.shown_name(other)
-                );
+                ));
             }
             ViewMsg::Join(..) => {}
             ViewMsg::Part(node) => {
                 ungroup_lane(&mut self.view, node);
-                self.status = say!("looks.has-a-lane-by", node = self.shown_name(node));
+                self.announce(say!("looks.has-a-lane-by", node = self.shown_name(node)));
             }
             ViewMsg::Overlay(id, is_on) => {
                 let Some(overlay) = overlays::named(id) else { return };
                 self.view.show_overlay(id, is_on);
-                self.status = format!("{}: {}.", translate(overlay.title), on(is_on));
+                self.announce(format!("{}: {}.", translate(overlay.title), on(is_on)));
             }
             ViewMsg::Second(event) => {
                 self.view.second = event.filter(|event| event.index() < self.trace().len());
-                self.status = second::second(self)
-                    .map_or_else(|| say!("looks.one-event-is-looked").to_owned(), |second| second.says);
+                self.announce(
+                    second::second(self)
+                        .map_or_else(|| say!("looks.one-event-is-looked").to_owned(), |second| second.says),
+                );
             }
             ViewMsg::CutNow => {
                 let counts = vec![u32::MAX; self.trace().nodes()];
@@ -135,7 +137,7 @@ impl Model {
             }
             ViewMsg::NoCut => {
                 self.view.cut = None;
-                self.status = say!("looks.no-cut").to_owned();
+                self.announce(say!("looks.no-cut"));
             }
             ViewMsg::Undo => self.undo_or_redo_view(true),
             ViewMsg::Redo => self.undo_or_redo_view(false),
@@ -150,7 +152,7 @@ impl Model {
 
     fn cut(&mut self, cut: Frontier) {
         self.view.cut = Some(cut);
-        self.status = cut::cut(self).map_or_else(String::new, |cut| cut.says);
+        self.announce(cut::cut(self).map_or_else(String::new, |cut| cut.says));
     }
 
     /// Returns the selected lanes in display order, or all lanes if none are selected.
@@ -165,7 +167,7 @@ impl Model {
     pub(crate) fn show_lane(&mut self, node: NodeId, is_shown: bool) {
         let mut lanes = self.chosen_lanes();
         if !is_shown && lanes == [node] {
-            self.status = say!("looks.is-the-last-lane", node = self.shown_name(node));
+            self.announce(say!("looks.is-the-last-lane", node = self.shown_name(node)));
             return;
         }
         lanes.retain(|lane| *lane != node);
@@ -177,7 +179,7 @@ impl Model {
         }
         self.view.lanes = lanes;
         let what = if is_shown { say!("looks.shown") } else { say!("looks.hidden") };
-        self.status = say!("looks.is", node = self.shown_name(node), what);
+        self.announce(say!("looks.is", node = self.shown_name(node), what));
     }
 
     fn move_lane(&mut self, node: NodeId, by: i32) {
@@ -186,23 +188,27 @@ impl Model {
         let to = index.saturating_add_signed(by as isize).min(lanes.len() - 1);
         let lane = lanes.remove(index);
         lanes.insert(to, lane);
-        self.status =
-            say!("looks.is-lane-of", node = self.shown_name(node), place = to + 1, lanes = lanes.len());
+        self.announce(say!(
+            "looks.is-lane-of",
+            node = self.shown_name(node),
+            place = to + 1,
+            lanes = lanes.len()
+        ));
         self.view.lanes = lanes;
     }
 
     fn undo_or_redo_view(&mut self, is_back: bool) {
         let Some(view) = self.view_history.step(is_back, &self.view) else {
-            self.status = say!(
+            self.announce(say!(
                 "looks.there-is-no-change",
                 is_back = if is_back { say!("looks.undo") } else { say!("looks.redo") }
-            );
+            ));
             return;
         };
         self.view = View { selection: self.view.selection, second: self.view.second, ..view };
         let what =
             if is_back { say!("looks.as-before-the-last") } else { say!("looks.as-after-that-change") };
-        self.status = say!("looks.you-look-at-the", what);
+        self.announce(say!("looks.you-look-at-the", what));
     }
 }
 

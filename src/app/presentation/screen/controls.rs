@@ -15,6 +15,7 @@ use crate::logic::queries::controls::{DialRow, assumptions, dial_row};
 use crate::logic::queries::sight::Eyes;
 use crate::presentation::screen;
 use crate::state::session::playback::{Pace, Speed};
+use crate::state::status::Status;
 use crate::state::view::ViewAs;
 
 /// The view-model of the playback controls.
@@ -39,6 +40,16 @@ pub struct Transport {
     pub status: String,
 }
 
+impl Model {
+    /// Returns the sentence about the latest change, which screen readers announce.
+    pub fn status(&self) -> String {
+        match &self.status {
+            Status::Caption => screen::caption(self).text,
+            Status::Text(text) => text.clone(),
+        }
+    }
+}
+
 /// Builds the view-model of the playback controls.
 pub fn transport(model: &Model) -> Transport {
     let position = model.position();
@@ -57,7 +68,7 @@ pub fn transport(model: &Model) -> Transport {
         can_step_back: position != Position::default() || model.session.can_undo_preset(),
         ended: model.engine().ended().map(ToString::to_string),
         speed: Speed::ALL.iter().position(|speed| *speed == model.speed).unwrap_or(0),
-        status: model.status.clone(),
+        status: model.status(),
     }
 }
 

@@ -8,6 +8,7 @@ use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, Position};
 
 use super::{Phase, Stop, Told};
+use crate::state::status::Status;
 use crate::{Selection, ViewAs};
 
 /// The learner's progress through the animations (beats) that introduce the current lesson step.
@@ -74,7 +75,7 @@ pub(crate) struct Verdict {
     pub(crate) phase: Phase,
     pub(crate) feedback: Told,
     pub(crate) selection: Selection,
-    pub(crate) status: String,
+    pub(crate) status: Status,
 }
 
 /// Layout information for a step, precomputed by simulating its runs.

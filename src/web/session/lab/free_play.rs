@@ -17,7 +17,7 @@ pub(crate) fn opener(page: Page) -> El {
     let refusal = page.part(|model| free::refusal(&model.spec(), model.engine().setup().nodes.len()));
     let is_offered = page.part(|model| Subject::of(model).can_run() && !model.features().is_standalone);
     let open = move || match refusal.get() {
-        Some(why) => page.change(|model| model.status = why),
+        Some(why) => page.change(|model| model.announce(why)),
         None => wasm_bindgen_futures::spawn_local(advance(page)),
     };
     button("to-free-play", open)

@@ -76,7 +76,7 @@ fn compare_form(page: Page) -> El {
 /// Builds the message that explains why a comparison was rejected.
 fn refusal(page: Page) -> El {
     let says = page.part(|model| {
-        model.status.strip_prefix(&format!("{} ", say!("comparing.refused"))).map(str::to_owned)
+        model.status().strip_prefix(&format!("{} ", say!("comparing.refused"))).map(str::to_owned)
     });
     el("p").class("small lost compare-refused").text_by(move || says.get().unwrap_or_default())
 }

@@ -79,7 +79,7 @@ fn teachers_commands_are_given_and_locked_and_the_faults_are_the_solution() {
     perform(&mut teacher, STALE);
     let has_read =
         teacher.spec().tape.actions().iter().any(|it| it.act == order("read", 0)(node(&teacher, "B")));
-    assert!(has_read, "{}", teacher.status);
+    assert!(has_read, "{}", teacher.status());
     let task = draft::of_run(&teacher).unwrap().remove(0).task;
     let id = task.id().expect("an ID");
     assert!(id.starts_with("task-quorum-store-3") && task.target == 1, "{id}");

@@ -161,7 +161,12 @@ fn judge_accepts_the_menus_new_value_but_not_that_of_a_disk() {
         }
         let (task, run) = task_and_run(&format!("{lines}\nsolved by: at 1 s Alice writes"));
         let roles = task.faults(&student.spec()).roles;
-        assert_eq!(roles.iter().filter(|it| **it == Role::Command).count(), 2, "{value}: {}", student.status);
+        assert_eq!(
+            roles.iter().filter(|it| **it == Role::Command).count(),
+            2,
+            "{value}: {}",
+            student.status()
+        );
         assert!(task.allows(&run), "{value}");
         for number in [value, (1 << 32) + value] {
             let act = Act::Order { node: NodeId(0), what: "write".to_owned(), number };
@@ -279,7 +284,7 @@ fn command_does_not_displace_a_locked_loss_through_its_retries_or_a_paused_node(
         student.dispatch(Msg::Seek(first));
         choose(&mut student, 4, "Read x");
         student.dispatch(Msg::ToEnd);
-        assert!(loss(&student).1 > messages, "{obstacle}: {}", student.status);
+        assert!(loss(&student).1 > messages, "{obstacle}: {}", student.status());
         assert_eq!(loss(&student).0, time, "{obstacle}");
     }
 }

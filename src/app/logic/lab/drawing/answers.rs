@@ -17,8 +17,8 @@ use super::assumptions;
 use super::review::Kind;
 use crate::logic::lab::undo::ChangeKind;
 use crate::logic::lab::{effect, protocol};
-use crate::logic::presenter::Presenter;
 use crate::state::lab::drawing::current;
+use crate::state::status::Status;
 use crate::{Model, Msg, Selection};
 
 /// The maximum number of other paths on which the steps of a comment are looked for.
@@ -113,9 +113,11 @@ pub fn set(model: &mut Model, remove: &[Answer], add: &[Answer]) {
     if has_lost_actions {
         say!("drawing.actions-removed").clone_into(&mut model.caveat);
     }
-    if !is_same_run {
-        model.status = if has_lost_actions { model.caveat.clone() } else { model.caption_text() };
+    if !is_same_run && has_lost_actions {
+        model.announce(model.caveat.clone());
         effect::record_status(model);
+    } else if !is_same_run {
+        (model.status, model.effect) = (Status::Caption, None);
     }
 }
 

@@ -42,7 +42,7 @@ pub fn flip(model: &mut Model, switch: usize) {
         true => say!("drawing.now-assumes", assumption),
         false => say!("drawing.no-longer-assumes", assumption),
     };
-    model.status = format!("{change} {}", model.caveat).trim_end().to_owned();
+    model.announce(format!("{change} {}", model.caveat).trim_end().to_owned());
     effect::record_status(model);
 }
 

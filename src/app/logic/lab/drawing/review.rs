@@ -273,7 +273,7 @@ pub fn play(model: &mut Model, question: &Question) {
     adopt(model, question);
     scenario::play(model, &Scenario::of_run(question.kind.heading(), question.run(&plan)));
     model.effect = None;
-    model.status.clone_from(&question.text);
+    model.announce(&question.text);
 }
 
 /// Lets `question` provide the captions of its run, whenever that run is open.

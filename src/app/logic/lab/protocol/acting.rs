@@ -30,7 +30,7 @@ pub(crate) fn apply(model: &mut Model, acts: &[Act]) {
     let is_over = shown >= model.engine().setup().horizon || model.engine().halt().is_some();
     let refusal = model.engine().check(first).err().map(|why| say!("update.that-cannot-be-done", why));
     if let Some(why) = refusal.or_else(|| is_over.then(|| say!("protocol.out-of-time").to_owned())) {
-        model.status = why;
+        model.announce(why);
         return effect::record_status(model);
     }
     let had_finished = is_at_end(model) && properties(model).iter().all(|it| it.verdict == Verdict::Holds);
@@ -43,16 +43,16 @@ pub(crate) fn apply(model: &mut Model, acts: &[Act]) {
         model.session.rest_at(shown);
     }
     if matches!(first, Act::Heal { .. } | Act::Join { .. }) && acts.len() > 1 {
-        model.status = say!("did.reconnect-all", at = model.shown_now().since_epoch());
+        model.announce(say!("did.reconnect-all", at = model.shown_now().since_epoch()));
     }
     // The action moves the deadline, so the verdict alone would forget the outage.
     if let Some(property) = overdue
         && model.session.spec().drawing().is_none()
     {
-        model.status += &format!(" {}", say!("protocol.was-overdue", name = property.name));
+        model.status.append(&say!("protocol.was-overdue", name = property.name));
     }
     if had_finished && matches!(first, Act::Crash(_) | Act::Partition { .. }) && is_inert(model) {
-        model.status += &format!(" {}", say!("protocol.already-finished"));
+        model.status.append(say!("protocol.already-finished"));
     }
     effect::record_status(model);
     // A question about a step that the user has not chosen must wait.
@@ -109,12 +109,12 @@ pub(super) fn replace_actions(model: &mut Model, schedule: &Schedule, removed_af
 fn load(model: &mut Model, (run, recorded): &(RunSpec, Recorded), removed_after: Option<u64>) -> bool {
     let missing = recorded.missing.join(" ");
     if recorded.added.is_none() && removed_after.is_none() {
-        model.status = if missing.is_empty() { say!("effect.none").to_owned() } else { missing };
+        model.announce(if missing.is_empty() { say!("effect.none").to_owned() } else { missing });
         effect::record_status(model);
         return false;
     }
     if let Some(why) = protocol_task::refusal(model, run) {
-        model.status = why;
+        model.announce(why);
         effect::record_status(model);
         return false;
     }
@@ -126,8 +126,11 @@ fn load(model: &mut Model, (run, recorded): &(RunSpec, Recorded), removed_after:
     if let Some((position, act)) = &recorded.added {
         model.seek(*position);
         let is_by_hand = is_marked(run.tape.actions(), position.actions - 1);
-        model.status =
-            if is_by_hand { report::action_by_hand(model, act) } else { report::action(model, act) };
+        model.announce(if is_by_hand {
+            report::action_by_hand(model, act)
+        } else {
+            report::action(model, act)
+        });
         // A restart runs its handler at once, so its question comes before it.
         let is_own = |it: &Question| {
             (it.before.turn, it.turn, it.before.actions + 1)
@@ -143,11 +146,11 @@ fn load(model: &mut Model, (run, recorded): &(RunSpec, Recorded), removed_after:
         }
     } else if let Some((timeline, turn)) = timeline(model).zip(removed_after) {
         model.seek(timeline.after(turn).min(timeline.last()));
-        model.status = say!("edits.removed").to_owned();
+        model.announce(say!("edits.removed"));
     }
     model.session.rest_at(TrueTime::ZERO);
     if !missing.is_empty() {
-        model.status += &format!(" {missing}");
+        model.status.append(&missing);
     }
     true
 }

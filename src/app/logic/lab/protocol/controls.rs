@@ -11,11 +11,11 @@ use crate::logic::lab::rules::predict;
 use crate::logic::lab::undo::ChangeKind;
 use crate::logic::lab::{effect, pacing, scenario};
 use crate::logic::lesson::protocol_task;
-use crate::logic::presenter::Presenter;
 use crate::logic::queries;
 use crate::state::lab::predict::Question;
 use crate::state::lab::protocol::{MAX_INTERVAL, current};
 use crate::state::lab::timeline::Timeline;
+use crate::state::status::Status;
 use crate::{Model, Msg, Pace, Panel, Selection, Until};
 
 /// The longest real time that *Play* takes to reach the end.
@@ -33,7 +33,7 @@ pub(crate) fn intercept(model: &mut Model, msg: Msg) -> Option<Msg> {
     match msg {
         // Only an answer passes a question, so that tapping repeatedly cannot skip one.
         Msg::Step | Msg::Run if predict::is_asking(model) => {}
-        Msg::Step if is_at_end(model) => model.status = say!("protocol.at-end").to_owned(),
+        Msg::Step if is_at_end(model) => model.announce(say!("protocol.at-end")),
         Msg::Step => {
             let limit = stop_ahead(model).unwrap_or(timeline.end);
             match steps(model, &timeline).into_iter().find(|(step, time)| *step > turn && *time <= limit) {
@@ -52,7 +52,7 @@ pub(crate) fn intercept(model: &mut Model, msg: Msg) -> Option<Msg> {
                 stop_at(model, Position::default());
             }
             play(model, if scenario::active(model).is_some() { MAX_REACTION } else { MAX_PLAYBACK });
-            model.status = say!("update.running-by-events").to_owned();
+            model.announce(say!("update.running-by-events"));
         }
         Msg::Pause => pause(model),
         // Pointing at a message in the lesson's picture holds time still.
@@ -192,13 +192,13 @@ fn stop_at(model: &mut Model, position: Position) {
     predict::dismiss(model);
     model.update(Msg::Pause);
     model.seek(position);
-    model.status = scenario::caption(model).map_or_else(|| queries::last_turn(model), str::to_owned);
+    model.announce(scenario::caption(model).map_or_else(|| queries::last_turn(model), str::to_owned));
 }
 
 fn finish(model: &mut Model) {
     model.update(Msg::Pause);
     go_to_end(model);
-    model.status = model.caption_text();
+    model.status = Status::Caption;
 }
 
 /// Returns the time at which playback stops for a violation, unless the displayed time has reached it.
@@ -222,7 +222,7 @@ fn stop_at_verdict(model: &mut Model, timeline: &Timeline, stop: TrueTime) {
     model.update(Msg::Pause);
     model.seek(timeline.at(stop));
     model.session.rest_at(stop);
-    model.status = model.caption_text();
+    model.status = Status::Caption;
 }
 
 /// Returns the turn and the time of the active scenario's next key event.
@@ -339,9 +339,9 @@ fn reset(model: &mut Model) {
     show_outcome(model);
     model.effect = None;
     let is_task = model.features().is_task;
-    model.status = if is_task { say!("protocol-task.reset") } else { say!("protocol.reset") }.to_owned();
+    model.announce(if is_task { say!("protocol-task.reset") } else { say!("protocol.reset") }.to_owned());
     if stays_empty {
-        model.status = say!("empty.reset").to_owned();
+        model.announce(say!("empty.reset"));
         effect::record_status(model);
     }
     protocol_task::judge(model);

@@ -67,7 +67,7 @@ pub fn set(model: &mut Model, is_empty: bool) {
         run.tape = Tape::default();
         run.set_notes(Schedule::notes_without_inactive(&model.spec()));
         replace(model, &run, String::new(), false);
-        model.status = if is_empty { say!("empty.started") } else { say!("empty.left") }.to_owned();
+        model.announce(if is_empty { say!("empty.started") } else { say!("empty.left") }.to_owned());
         effect::record_status(model);
         model.sync_compared_runs();
     }

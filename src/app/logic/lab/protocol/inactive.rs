@@ -17,6 +17,6 @@ pub fn remove(model: &mut Model) {
     model.finish_rerun();
     let notes = Schedule::notes_without_inactive(&model.spec());
     model.change_run(ChangeKind::Edit, |model| model.session.set_notes(notes));
-    say!("inactive.removed").clone_into(&mut model.status);
+    model.announce(say!("inactive.removed"));
     effect::record_status(model);
 }

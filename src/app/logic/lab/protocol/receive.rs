@@ -75,6 +75,6 @@ pub fn receive(model: &mut Model, message: MessageRef) {
     if is_receivable(model, message) {
         acting::apply(model, &[Act::Deliver(message)]);
     } else {
-        model.status = say!("receive.gone").to_owned();
+        model.announce(say!("receive.gone"));
     }
 }

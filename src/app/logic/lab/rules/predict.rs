@@ -146,7 +146,7 @@ pub(crate) fn ask(model: &mut Model, question: Question) {
     model.seek(question.before);
     model.session.rest_at(asking_time(model, &question));
     show(model, question, Phase::Asked);
-    model.status = headline(model).unwrap_or_default();
+    model.announce(headline(model).unwrap_or_default());
 }
 
 /// Answers the open question with the index of a choice, or with `None` to see the answer, and plays the step. Does

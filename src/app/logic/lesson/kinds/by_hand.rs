@@ -139,7 +139,7 @@ impl Kind for ByHand {
             {
                 self.start_over(model, settings);
                 model.caveat = say!("hand.started-over").to_owned();
-                model.status.clone_from(&model.caveat);
+                model.announce(model.caveat.clone());
             }
             other => return Some(other),
         }
@@ -275,11 +275,11 @@ impl ByHand {
     fn stop_at(&self, model: &mut Model, instant: TrueTime) {
         model.pace = Pace::Still;
         seek_to_time(model, instant);
-        model.status = queries::last_turn(model);
+        model.announce(queries::last_turn(model));
         if instant >= model.engine().setup().horizon {
             // Attempting another turn detects the end of the run, which decides the claims that wait for it.
             if let Err(ended) = model.advance() {
-                model.status = ended.to_string();
+                model.announce(ended.to_string());
                 model.caveat = say!("hand.over").to_owned();
             }
         }
@@ -291,7 +291,7 @@ impl ByHand {
         let Some(first) = acts.first() else { return };
         if let Err(why) = model.engine().check(first) {
             model.caveat = say!("update.that-cannot-be-done", why);
-            return model.status.clone_from(&model.caveat);
+            return model.announce(model.caveat.clone());
         }
         model.session.set_ghost(None);
         let (says, is_given) = model.apply_at(instant, acts);
@@ -303,7 +303,7 @@ impl ByHand {
         }
         self.run_changed(model);
         if model.is_asking() || self.state().goal.is_none() {
-            model.status = says;
+            model.announce(says);
         }
     }
 

@@ -132,7 +132,7 @@ fn pause_at_beat(model: &mut Model) {
         None => {
             let reply = if is_game_over(model) { goal::miss_feedback(model, &shown) } else { String::new() };
             model.lesson.ask(reply);
-            model.status = queries::last_turn(model);
+            model.announce(queries::last_turn(model));
         }
     }
 }

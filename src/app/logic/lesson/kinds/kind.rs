@@ -75,7 +75,7 @@ pub(crate) trait Kind: Send + Sync {
 
     /// Called when a planned playback has ended.
     fn played(&self, model: &mut Model) {
-        model.status = queries::last_turn(model);
+        model.announce(queries::last_turn(model));
         if model.guide().phase == Phase::Playing {
             model.arrive_at_answer();
         } else if flips::are_free(model) {

@@ -100,7 +100,7 @@ pub(super) fn judge(model: &mut Model) {
         let earlier = open.run.clone();
         load(model, &earlier);
         undo::forget_reverted(model);
-        model.status = guard::explain(&task, breach);
+        model.announce(guard::explain(&task, breach));
         return effect::record_status(model);
     }
     let (state, end) = work::judge(&task, &run);

@@ -55,7 +55,7 @@ pub(super) fn intercept(model: &mut Model, msg: Msg) -> Option<Msg> {
         }
         other => return Some(other),
     };
-    model.status = why;
+    model.announce(why);
     effect::record_status(model);
     None
 }

@@ -45,7 +45,7 @@ impl Model {
         let is_kept = kept.is_some();
         self.become_another(kept.unwrap_or_else(|| Self::new(scene)));
         if is_kept {
-            self.status = say!("update.is-as-you-left", title = titles::scene(self.scene()));
+            self.announce(say!("update.is-as-you-left", title = titles::scene(self.scene())));
         }
     }
 }

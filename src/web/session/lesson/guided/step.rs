@@ -30,7 +30,7 @@ pub(super) fn step(page: Page) -> El {
     };
     // An iframe opened from a link to an exact state shows only what happened at that point.
     if page.is_embedded && !page.opened_from.get_untracked().is_empty() {
-        let status = page.spoken_part(|model| model.status.clone());
+        let status = page.spoken_part(lightcone_app::Model::status);
         let title = page.read(|model| model.title().to_owned());
         return around
             .child(el("h1").text(&title))

@@ -126,7 +126,7 @@ pub fn answer(model: &mut Model, question: &Question, status: Status) {
     let is_recorded = current(model).is_some_and(|plan| question.status(plan) == status);
     if is_recorded && was_shown && status == Status::SameProcess {
         // The usual remark is about faults that the user has added by hand.
-        model.status = Wording { plan: &plan, sequence }.one_process(&question.lanes);
+        model.announce(Wording { plan: &plan, sequence }.one_process(&question.lanes));
         model.caveat.clear();
         effect::record_status(model);
     } else if before == Status::SameProcess && model.caveat.is_empty() {
