@@ -1,7 +1,7 @@
 //! The middle floor: the code that changes the state, reads and writes its stored forms, and answers questions
 //! about it.
 //!
-//! It never imports the presentation. The one drawing that it needs from there comes through `presenter`.
+//! It never imports the presentation. The few results that it needs from there come through `presenter`.
 
 pub(crate) mod address;
 pub(crate) mod comparing;

@@ -347,7 +347,6 @@ impl Session {
             && self.spec.settings() == spec.settings()
             && *self.engine().tape() == spec.tape
             && self.spec.inactive() == spec.inactive()
-            && displaced::chosen(&self.spec) == displaced::chosen(spec)
     }
 
     /// Replaces the run's notes, which leaves its simulation as it is.

@@ -47,7 +47,11 @@ pub(crate) fn to_kind(kind: Kind) -> El {
 fn with_problem(host: Host, address: Address, title: El) -> El {
     let solved = RwSignal::new(Solved::of(address.kind));
     let shared = Solved::shared(address.kind);
-    follow(move || solved.set(shared.with(|_| Solved::of(address.kind))));
+    follow(move || {
+        if shared.with(|stored| solved.with_untracked(|shown| shown != stored)) {
+            solved.set(Solved::of(address.kind));
+        }
+    });
     let is_solved = move || solved.with_untracked(|solved| solved.has(address));
     let (attempt, saved) = unfinished::resume(address.problem(), &address.path());
     if is_solved() && attempt.with_untracked(|it| it.problem.mark(&it.answer).is_ok()) {

@@ -15,6 +15,7 @@ use crate::logic::address::link::{MAX_LENGTH, NO_HASH};
 use crate::logic::address::route::{ProtocolRoute, ProtocolRun, ProtocolView, RuleMode, clean_title};
 use crate::logic::hand_in::TaskRun;
 use crate::state::msg::view::InstrumentMsg;
+use crate::state::session::displaced;
 use crate::{FORMAT, Link, Model, Msg, Pace, Panel};
 
 /// The reason why an address could not be opened in its protocol.
@@ -39,8 +40,9 @@ pub fn set_title(model: &mut Model, text: &str) {
 /// Returns the shortest address of what the open protocol shows, if one is open.
 pub fn shortest(model: &Model) -> Option<ProtocolRoute> {
     let open = protocol::current(model)?;
-    // Only a link holds a drawing, the timestamps and the selection.
-    if !model.features().has_named_address || model.view != protocol::first_view(open) {
+    // Only a link holds a drawing, the timestamps, the selection and a displaced choice.
+    let has_displaced = !displaced::chosen(model.session.spec()).is_empty();
+    if !model.features().has_named_address || has_displaced || model.view != protocol::first_view(open) {
         return with_link(model);
     }
     if protocol::is_unchanged(model) && protocol::is_at_end(model) {

@@ -282,7 +282,7 @@ fn command_does_not_displace_a_locked_loss_through_its_retries_or_a_paused_node(
         let (time, messages) = loss(&student);
         let first = student.spec().tape.actions().iter().find(|it| it.after_turn > 0).unwrap().after_turn;
         student.dispatch(Msg::Seek(first));
-        choose(&mut student, 4, "Read x");
+        choose(&mut student, 4, "Bob reads");
         student.dispatch(Msg::ToEnd);
         assert!(loss(&student).1 > messages, "{obstacle}: {}", student.status());
         assert_eq!(loss(&student).0, time, "{obstacle}");

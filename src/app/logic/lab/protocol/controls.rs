@@ -15,6 +15,7 @@ use crate::logic::queries;
 use crate::state::lab::predict::Question;
 use crate::state::lab::protocol::{MAX_INTERVAL, current};
 use crate::state::lab::timeline::Timeline;
+use crate::state::session::displaced;
 use crate::state::status::Status;
 use crate::{Model, Msg, Pace, Panel, Selection, Until};
 
@@ -333,7 +334,7 @@ fn reset(model: &mut Model) {
     model.update(Msg::Pause);
     model.view.selection = Selection::Nothing;
     model.view.second = None;
-    if !model.session.is_run_of(&start) {
+    if !model.session.is_run_of(&start) || !displaced::chosen(model.session.spec()).is_empty() {
         model.load_run(&start);
     }
     show_outcome(model);
