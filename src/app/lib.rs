@@ -50,7 +50,9 @@ pub use logic::queries::{badge, subject};
 pub use logic::sandbox::{survived, unrun};
 pub use logic::screens::play::shop_world;
 pub use logic::screens::{editor, exercise, play, puzzle};
-pub use logic::storage::saved::{BadSession, restore, restore_first_release, save, saved_program};
+pub use logic::storage::saved::{
+    BadSession, has_saved_algorithm, restore, restore_first_release, save, saved_program,
+};
 pub use logic::storage::{keys as storage_keys, site};
 pub use logic::update::finder::{Found, found};
 pub use logic::update::network::{badge_of, tap_loses};

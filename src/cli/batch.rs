@@ -11,8 +11,9 @@ use lightcone_app::lab::address;
 use lightcone_course::explore::{Sweep, Tally};
 use lightcone_course::protocols::Protocol;
 use lightcone_course::scenes::sandbox::Review;
-use lightcone_course::scenes::{RunSpec, Scope};
+use lightcone_course::scenes::{RunSpec, Scope, Verdict};
 use lightcone_engine::base::Seed;
+use lightcone_engine::sim::Word;
 use serde::Serialize;
 
 use crate::cancel::{self, Extent};
@@ -39,13 +40,21 @@ impl Batch {
 
     /// Returns a row without any runs for each property.
     fn empty_rows(&self) -> Vec<Row> {
-        let row =
-            |id, says, scope| Row { id, says, scope, tally: Tally::default(), blocked: 0, is_checked: true };
+        let row = |id: Word, says: Word, scope| Row {
+            id,
+            says,
+            scope,
+            tally: Tally::default(),
+            blocked: 0,
+            is_checked: true,
+        };
         match &self.protocol {
-            None => self.spec.scene.claims.iter().map(|it| row(it.id, it.says, it.scope)).collect(),
+            None => {
+                self.spec.scene.claims.iter().map(|it| row(it.id.into(), it.says.into(), it.scope)).collect()
+            }
             Some(protocol) => {
-                let properties = protocol.properties(&self.spec, &self.spec.start(), false);
-                properties.iter().map(|it| row(it.id, it.says, Scope::ThisRun)).collect()
+                let properties = protocol.all_properties(&self.spec, &self.spec.start(), false);
+                properties.into_iter().map(|it| row(it.id, it.says, Scope::ThisRun)).collect()
             }
         }
     }
@@ -66,9 +75,12 @@ impl Batch {
                 }
                 spec.seed = Seed(self.seeds.start + run);
                 if let Some(protocol) = &self.protocol {
-                    for (row, property) in rows.iter_mut().zip(address::final_properties(protocol, &spec)) {
-                        row.tally.add(spec.seed, property.verdict);
-                        row.blocked += u64::from(property.is_blocked);
+                    let properties = address::final_properties(protocol, &spec);
+                    for row in &mut rows {
+                        // A property that goes without saying is listed only if it is violated.
+                        let property = properties.iter().find(|it| it.id == row.id);
+                        row.tally.add(spec.seed, property.map_or(Verdict::Holds, |it| it.verdict));
+                        row.blocked += u64::from(property.is_some_and(|it| it.is_blocked));
                     }
                 } else {
                     for (row, finding) in rows.iter_mut().zip(sweep.run(spec.seed)) {
@@ -96,7 +108,7 @@ impl Batch {
         if self.protocol.is_none() {
             let review = Review::of(&self.spec);
             // A property without an assertion is not known to hold.
-            for row in rows.iter_mut().filter(|row| !review.checks(row.id)) {
+            for row in rows.iter_mut().filter(|row| !review.checks(&row.id)) {
                 row.tally.undecided += std::mem::take(&mut row.tally.held);
                 row.is_checked = row.tally.broken > 0;
             }
@@ -113,8 +125,8 @@ pub(crate) struct Counted {
 
 /// A scene's claim or a protocol's property, with the counts of its verdicts.
 pub(crate) struct Row {
-    pub(crate) id: &'static str,
-    pub(crate) says: &'static str,
+    pub(crate) id: Word,
+    pub(crate) says: Word,
     pub(crate) scope: Scope,
     pub(crate) tally: Tally,
     /// The number of the tally's broken runs in which a protocol only missed its deadline.
@@ -126,8 +138,8 @@ pub(crate) struct Row {
 /// The JSON form of one claim's tally.
 #[derive(Serialize)]
 pub(crate) struct Counts {
-    id: &'static str,
-    says: &'static str,
+    id: Word,
+    says: Word,
     scope: Scope,
     /// The fraction of runs in which the claim must hold, in parts per million. `None` if the claim does not
     /// state a success rate.
@@ -142,7 +154,7 @@ impl Counts {
     pub(crate) fn of(row: &Row) -> Self {
         let Tally { held, broken, undecided, first_broken } = row.tally;
         let first_broken_seed = first_broken.map(|seed| seed.0.to_string());
-        let Row { id, says, scope, .. } = *row;
+        let (id, says, scope) = (row.id.clone(), row.says.clone(), row.scope);
         let least_ppm = scope.least_ppm();
         Self { id, says, scope, least_ppm, held, broken, undecided, first_broken_seed }
     }

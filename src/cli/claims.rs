@@ -64,7 +64,7 @@ struct ClaimReport {
 
 /// Returns the diagnostic for a violated or undecided claim, or `None` for any other claim.
 fn complaint(batch: &Batch, claim: &Row) -> Option<String> {
-    let (says, tally) = (claim.says, &claim.tally);
+    let (says, tally) = (&claim.says, &claim.tally);
     match tally.judge(claim.scope) {
         Judgement::Holds | Judgement::NotJudged => None,
         Judgement::Broken => {

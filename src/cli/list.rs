@@ -1,6 +1,8 @@
 //! The `list` command, which prints the catalogues of scenes, faults and other components. Must not depend on
 //! any particular entry.
 
+pub(crate) mod algorithm;
+
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
@@ -32,7 +34,13 @@ pub(crate) fn print(json: bool, out: &mut dyn Write) -> Result<Status, CliError>
 /// Prints the nodes, events, dials and other names that a lesson can refer to in a scene or in a protocol's run.
 pub(crate) fn print_names(scene: &str, json: bool, out: &mut dyn Write) -> Result<Status, CliError> {
     let run = match crate::protocols::find(Some(scene))? {
-        Some(protocol) => protocol.run.spec.clone(),
+        Some(protocol) => {
+            if let Some(text) = protocol.run.spec.algorithm() {
+                algorithm::print(&protocol, text, json, out)?;
+                return Ok(Status::Done);
+            }
+            protocol.run.spec.clone()
+        }
         None => names::scene_run(scene)?,
     };
     let Listing { nodes, events, labels, cards, dials, assumptions, claims } = Listing::of(&run);

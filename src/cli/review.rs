@@ -69,7 +69,7 @@ struct AssumptionReport {
 
 #[derive(Serialize)]
 struct FindingReport {
-    kind: &'static str,
+    kind: String,
     status: &'static str,
     title: String,
     text: String,
@@ -209,7 +209,7 @@ impl ReviewCommand {
             open += usize::from(status == Open);
             let records = review::Status::ANSWERS.into_iter().filter_map(|it| question.record(it, plan));
             FindingReport {
-                kind: question.kind.heading().id,
+                kind: question.kind.heading().id.to_string(),
                 status: status.id(),
                 title: question.title.clone(),
                 text: question.text.clone(),

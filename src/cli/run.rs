@@ -2,6 +2,7 @@
 //!
 //! Must not depend on any particular scene.
 
+mod algorithm;
 mod protocol;
 
 use std::io::{self, Write};
@@ -173,6 +174,11 @@ impl RunCommand {
                 writeln!(out, "link {}", self.link(&engine).write())?;
             }
             Output::Json => self.write_json(&engine, &findings, link_differs, out)?,
+            Output::Text if let Some(report) = protocol.filter(|_| self.spec.algorithm().is_some()) => {
+                out.write_all(
+                    algorithm::diagram(&report.protocol, &self.spec, &engine, &self.view(&engine)).as_bytes(),
+                )?;
+            }
             Output::Text => out.write_all(figure::text(&engine, &self.view(&engine)).as_bytes())?,
             &Output::Svg(ref file, width, theme) => {
                 let view = self.view(&engine);

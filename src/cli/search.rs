@@ -2,6 +2,7 @@
 //! browser.
 
 mod calls;
+mod each_rule;
 mod orders;
 pub(crate) mod protocol;
 

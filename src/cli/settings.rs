@@ -50,7 +50,11 @@ impl SettingArgs {
         seed: Option<&str>,
     ) -> Result<(RunSpec, Option<Arc<Protocol>>), CliError> {
         match protocols::find(name)? {
-            Some(protocol) => Ok((self.applied_to(protocol.run.spec.clone(), seed)?, Some(protocol))),
+            Some(protocol) => {
+                let run = self.applied_to(protocol.run.spec.clone(), seed)?;
+                protocols::check_strikes(&protocol, &run)?;
+                Ok((run, Some(protocol)))
+            }
             None => Ok((self.spec(name, seed)?, None)),
         }
     }

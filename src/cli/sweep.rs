@@ -8,6 +8,7 @@ use std::io::{self, Write};
 use lightcone_course::explore::Share;
 use lightcone_engine::base::Ratio;
 use lightcone_engine::sim::Settings;
+use lightcone_words::controls::printable;
 use serde::Serialize;
 
 use crate::batch::{Batch, Counted, Counts, Row};
@@ -88,7 +89,7 @@ fn write_json(batch: &Batch, counted: &Counted, out: &mut dyn Write) -> io::Resu
 fn write_text(batch: &Batch, counted: &Counted, out: &mut dyn Write) -> io::Result<()> {
     let [first, end] = batch.seeds();
     let (title, name) = match &batch.protocol {
-        Some(protocol) => (protocol.heading.title.to_owned(), protocols::name(protocol.heading)),
+        Some(protocol) => (printable(&protocol.title).to_string(), protocols::name(&protocol.heading)),
         None => (run::title(&batch.spec), batch.spec.scene.id.to_owned()),
     };
     writeln!(out, "{title} ({name}), seeds {first}..{end}")?;
@@ -100,11 +101,11 @@ fn write_text(batch: &Batch, counted: &Counted, out: &mut dyn Write) -> io::Resu
     for claim @ Row { tally, .. } in &counted.rows {
         let Some(Share { kept, low, high }) = tally.share() else { continue };
         if !claim.is_checked {
-            writeln!(out, "not checked  {}", claim.says)?;
+            writeln!(out, "not checked  {}", printable(&claim.says))?;
             continue;
         }
         let [kept, low, high] = [kept, low, high].map(percent);
-        write!(out, "{kept:>6} % ({low} to {high})  {}", claim.says)?;
+        write!(out, "{kept:>6} % ({low} to {high})  {}", printable(&claim.says))?;
         match tally.first_broken {
             Some(seed) => writeln!(out, "  [{}, first at seed {}]", failures(claim), seed.0)?,
             None if tally.undecided > 0 => writeln!(out, "  [undecided in {}]", tally.undecided)?,

@@ -17,6 +17,7 @@
 //! | [`narration`] | sentences that narrate a run |
 //! | `explore::measured` | plots of many runs |
 
+pub mod algorithm;
 pub mod board;
 pub mod breaches;
 pub mod by_hand;
@@ -119,9 +120,15 @@ pub static CATALOGUE: &[&Entry] = &[
     &sandbox::ENTRY,
 ];
 
-/// The scenes that no list offers and no lesson can name: the user's drawing, and those that only a protocol runs.
-pub static UNLISTED: &[&Entry] =
-    &[&drawing::ENTRY, &classic::NTP, &classic::GOSSIP, &classic::CRDT, &classic::paxos::ENTRY];
+/// The scenes that no list offers and no lesson can name: the user's drawing and algorithm, and those that only a protocol runs.
+pub static UNLISTED: &[&Entry] = &[
+    &drawing::ENTRY,
+    &algorithm::ENTRY,
+    &classic::NTP,
+    &classic::GOSSIP,
+    &classic::CRDT,
+    &classic::paxos::ENTRY,
+];
 
 /// All scenes, in teaching order.
 pub static ALL: &[&Scene] = &{
@@ -241,11 +248,11 @@ impl RunSpec {
         entry(self.scene.id).map_or_else(Vec::new, |entry| (entry.liars)(self.dials()))
     }
 
-    /// Sets the sandbox's program or the drawing's encoded plan to `text`. Does nothing in other scenes. The
+    /// Sets the run's [text](Self::text). Does nothing in other scenes. The
     /// call is indirect, so that a WebAssembly module can parse URLs without linking these scenes.
     ///
     /// # Errors
-    /// Fails if the program's header or the plan is invalid.
+    /// Fails if the program's header, the plan or the algorithm is invalid.
     #[doc(hidden)]
     pub fn with_linked_program(self, text: &str) -> Result<Self, lightcone_exercises::SourceError> {
         match entry(self.scene.id).and_then(|entry| entry.with_program) {

@@ -227,7 +227,7 @@ fn lane(frame: &Frame, (lane, (at, anchor)): (&Lane, (Point, Anchor))) -> Figure
         .with(text(at, &lane.text, anchor, font), Style::fill(tone));
     if !lane.role.is_empty() {
         figure = figure
-            .with(text(at.moved(0.0, ROLE_OFFSET), lane.role, anchor, Font::Small), Style::fill(Tone::Dim));
+            .with(text(at.moved(0.0, ROLE_OFFSET), &lane.role, anchor, Font::Small), Style::fill(Tone::Dim));
     }
     if lane.to < frame.right {
         figure = figure.with(line(lane.to, frame.right), Style::line(Tone::Lane, 1.0).dashed(&[1.0, 6.0]));

@@ -127,7 +127,7 @@ pub struct Lane {
     /// The node's name, truncated if it is long.
     pub text: String,
     /// The node's role, written below its name. Empty if none is shown.
-    pub role: &'static str,
+    pub role: String,
     /// The lane's y coordinate, in pixels.
     pub y: f64,
     /// The x coordinate at which the lane's line starts.

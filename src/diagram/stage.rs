@@ -105,7 +105,7 @@ pub struct Staging<'a> {
     /// The dots of the ghost, if that is the complete run without faults.
     pub healthy_dots: Option<Arc<Dots>>,
     /// The events that always get the given label, latest first. The first one's label stands out.
-    pub key_events: Vec<(EventId, &'static str)>,
+    pub key_events: Vec<(EventId, String)>,
     /// The intervals that get little of the time axis. Their dots may overlap, and their dimmed messages may be
     /// replaced by a count.
     pub compressed: Vec<Range<TrueTime>>,

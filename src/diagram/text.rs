@@ -42,6 +42,12 @@ const TIME_WIDTH: usize = 14;
 ///          54 ms  ├───────▷○        B · 1 receives “letter” from A
 /// ```
 pub fn write(source: &Source<'_>, view: &TextView) -> String {
+    write_described(source, view, &|event| words::what_happened(source.trace, event))
+}
+
+/// Like [`write`], but `describe` says what each event's node does.
+#[doc(hidden)]
+pub fn write_described(source: &Source<'_>, view: &TextView, describe: &dyn Fn(EventId) -> String) -> String {
     let trace = source.trace;
     let lanes: Vec<NodeId> =
         if view.lanes.is_empty() { NodeId::first(trace.nodes()).collect() } else { view.lanes.clone() };
@@ -64,7 +70,7 @@ pub fn write(source: &Source<'_>, view: &TextView) -> String {
     let events = trace.events().filter(is_shown).skip(view.skip).take(view.take.unwrap_or(usize::MAX));
     let mut written = 0;
     for event in events {
-        out += &sheet.row(event);
+        out += &sheet.row(event, &describe(event));
         written += 1;
     }
     let rest = all.saturating_sub(view.skip.min(all) + written);
@@ -121,7 +127,7 @@ impl Sheet<'_> {
         out
     }
 
-    fn row(&self, event: EventId) -> String {
+    fn row(&self, event: EventId, description: &str) -> String {
         let trace = self.source.trace;
         let mut cells = self.lane_cells(event);
         let own = self.column(trace.node(event)).unwrap_or(0) * self.width;
@@ -161,8 +167,7 @@ impl Sheet<'_> {
         }
         let stamp =
             self.source.stamps.map_or_else(String::new, |stamps| format!(" [{}]", (stamps.of)(event)));
-        let what =
-            format!("{} {}{stamp}{why}", words::event_name(trace, event), words::what_happened(trace, event));
+        let what = format!("{} {description}{stamp}{why}", words::event_name(trace, event));
         format!("{time:>TIME_WIDTH$}  {row}  {}\n", printable(&what))
     }
 

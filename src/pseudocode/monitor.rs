@@ -106,7 +106,8 @@ impl Algorithm {
         let program = |node| engine.program::<Node>(node);
         let world =
             Observations::of(engine).and_then(|it| it.world(&program, engine.now(), engine.trace().len()));
-        world.map_or(Ok(None), |world| self.evaluate(&self.properties[property], &world, explains, &mut 0))
+        let found = world.zip(self.properties.get(property));
+        found.map_or(Ok(None), |(world, property)| self.evaluate(property, &world, explains, &mut 0))
     }
 
     /// Returns a witness if `property` is false, which is empty unless `explains` is set. Adds its work to `work`.

@@ -20,6 +20,8 @@ pub struct Witness {
     pub announcements: Vec<EventId>,
     /// The kinds of announcement among which it found none that fits.
     pub missing: Vec<Word>,
+    /// The kinds of announcement that it read as a whole, each with its number of items.
+    pub counts: Vec<(Word, usize)>,
     /// The nodes for which an `all` is false.
     pub subjects: Vec<NodeId>,
 }
@@ -36,6 +38,7 @@ impl Witness {
         add(&mut self.variables, other.variables);
         add(&mut self.announcements, other.announcements);
         add(&mut self.missing, other.missing);
+        add(&mut self.counts, other.counts);
         add(&mut self.subjects, other.subjects);
     }
 }
@@ -93,6 +96,11 @@ impl Machine<'_, '_> {
                 self.framed(define.slots, arguments.len(), |machine| {
                     machine.facts(&define.body, interest, found)
                 })?;
+            }
+            ExprKind::Announced(kind) => {
+                let name = algorithm.name(algorithm.announcements[usize::from(*kind)]).clone();
+                let count = self.eval(expr)?.items().map_or(0, |items| items.len());
+                found.merge(Witness { counts: vec![(name, count)], ..Witness::default() });
             }
             ExprKind::Over(over) => return self.facts_of_items(over, interest, found),
             // `size({e.term for e in Elected}) = size(Elected)` fails because two terms coincide.

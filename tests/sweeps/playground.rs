@@ -204,7 +204,7 @@ fn use_control(model: &mut Model, control: u64, random: &mut Draw) -> Option<()>
             let offers = partition::around(model, model.trace().node(event), When::Event(event));
             edits::apply(model, &pick(random, offers)?.edit?);
         }
-        23 => scenario::open(model, pick(random, scenario::offered(model))?.id).expect("a scenario"),
+        23 => scenario::open(model, &pick(random, scenario::offered(model))?.id).expect("a scenario"),
         _ => {
             let heartbeats = Msg::Page(PageMsg::Toggle(Panel::Heartbeats));
             model.dispatch(pick(random, [Msg::Step, Msg::StepBack, Msg::Run, Msg::ToEnd, heartbeats])?);

@@ -23,8 +23,12 @@ fn finish(question: &Question) -> (Option<Failure>, Tried) {
 /// Returns the protocol `id` with the settings and actions of a `set` line.
 fn with(id: &str, set: &str) -> Arc<Protocol> {
     let entry = catalogue::ENTRIES.split("\n[").find(|entry| entry.starts_with(&format!("{id}]"))).unwrap();
-    protocols::parse(&format!("[{entry}").replace("\nuntil:", &format!("\nset: {set}\nuntil:")), id, None)
-        .unwrap()
+    protocols::parse(
+        format!("[{entry}").replace("\nuntil:", &format!("\nset: {set}\nuntil:")).leak(),
+        id,
+        None,
+    )
+    .unwrap()
 }
 
 fn ask(id: &str, set: &str, property: &'static str) -> Question {
@@ -50,7 +54,7 @@ fn with_all_safeguards_only_the_listed_failures_are_found() {
         let listed = test_data(heading.id, "found");
         for (_, property) in protocol.property_names() {
             let mut question = search::question(&protocol, protocol.run.spec.clone(), Some(property));
-            let is_listed = listed.iter().any(|it| it == property);
+            let is_listed = listed.iter().any(|it| *it == **property);
             if !is_extended() {
                 question.budget = if is_listed { 1_500 } else { 400 };
             }
@@ -81,7 +85,7 @@ fn search_breaks_the_safeguards_without_their_reviewed_runs() {
                 rules::of(heading.id).unwrap().safeguards.iter().skip((place + round) % 4).step_by(4)
             {
                 let run = safeguard.strike(&protocol.run.spec).unwrap();
-                let mut question = search::question(&protocol, run, Some(safeguard.property));
+                let mut question = search::question(&protocol, run, Some(&safeguard.property));
                 if !is_extended() {
                     question.budget = 3_000;
                 }

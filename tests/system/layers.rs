@@ -3,6 +3,7 @@
 
 mod app_floors;
 mod app_imports;
+mod protocol_names;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,7 +21,8 @@ const PACKAGES: &[(&str, &[&str])] = &[
     ("faults", &["engine"]),
     ("programs", &["engine"]),
     ("exercises", &["words"]),
-    ("course", &["analysis", "exercises", "faults", "programs"]),
+    ("pseudocode", &["engine"]),
+    ("course", &["analysis", "exercises", "faults", "programs", "pseudocode"]),
     ("diagram", &["analysis"]),
     ("app", &["course", "diagram", "formats"]),
     ("web", &["app"]),

@@ -4,6 +4,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(unreachable_pub, reason = "a binary exports nothing")]
 
+mod algorithms;
 mod beats;
 mod build_script;
 mod build_settings;

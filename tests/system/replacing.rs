@@ -6,7 +6,8 @@ const LIST: &str = "src/web/kit/replacing.rs";
 
 /// The keys of users' work, each with the start of the paths that may write it directly. Other code has to use
 /// `SavedText` or `drafts`, which keep what they would overwrite.
-const WRITERS: [(&str, &[&str]); 9] = [
+const WRITERS: [(&str, &[&str]); 10] = [
+    ("ALGORITHM", &[]),
     ("CODE", &["src/web/session/teach/hand_in"]),
     ("CODE_BEFORE", &[]),
     ("EXAM_ANSWERS", &["src/web/screens/practice/exam.rs"]),

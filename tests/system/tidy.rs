@@ -24,7 +24,7 @@ const LONG: [(&str, usize, &str); 0] = [];
 
 /// Extensions of the source, documentation and configuration files to check.
 const SOURCE_EXTENSIONS: &[&str] =
-    &["rs", "toml", "md", "html", "css", "js", "mjs", "json", "svg", "lock", ""];
+    &["rs", "algo", "toml", "md", "html", "css", "js", "mjs", "json", "svg", "lock", ""];
 
 #[test]
 fn every_rust_file_starts_with_a_module_comment() {

@@ -49,3 +49,19 @@ fn submission_has_the_same_outcome_natively_and_in_wasm() {
     #[cfg(target_arch = "wasm32")]
     assert_eq!(told, include_str!("../golden/workloads/portable.txt"));
 }
+
+/// Runs an algorithm in pseudocode whose timers are random, and compares it with the native tests' golden file.
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen_test)]
+#[cfg_attr(not(target_arch = "wasm32"), test)]
+fn algorithm_has_the_same_run_natively_and_in_wasm() {
+    use lightcone_course::protocols::{algorithm, catalogue};
+
+    for (name, text) in catalogue::TEXTS {
+        let protocol = algorithm::read(text).expect("a valid text");
+        let hash = protocol.outcome(&protocol.run.spec).engine().trace().hash().short();
+        assert!(
+            include_str!("../golden/algorithms.txt").contains(&format!("{name} {hash} ")),
+            "{name} {hash}"
+        );
+    }
+}

@@ -12,6 +12,7 @@
  * | `data-exercise` | no value; if present, the editor gets the extensions of `phone.js` |
  * | `data-marked` | JSON: the first and last line of each highlighted range |
  * | `data-plain` | no value; if present, the text is not treated as Rust |
+ * | `data-pseudocode` | no value; if present, the text is an algorithm in pseudocode |
  * | `data-ran` | JSON: the `lines` that ran, and their `skipped` parts; if any ran, the rest is dimmed |
  * | `data-scroll` | JSON: the lines to scroll to, each time that it is set |
  * | `data-reference` | Markdown, whose tables give completions |
@@ -29,6 +30,7 @@ import { EditorView, keymap } from "@codemirror/view";
 import { completion } from "./completion.js";
 import { markLines, markMistakes, markRun, scrollToLines } from "./marks.js";
 import { forPhones } from "./phone.js";
+import { pseudocode } from "./pseudocode.js";
 import { setup } from "./setup.js";
 
 /** The `code-editor` custom element. */
@@ -92,6 +94,11 @@ export class CodeEditor extends HTMLElement {
     ["data-mistakes", "data-marked", "data-ran"].forEach((name) => this.attributeChangedCallback(name));
   };
 
+  #language() {
+    if (this.hasAttribute("data-pseudocode")) return pseudocode();
+    return this.hasAttribute("data-plain") ? [] : [rust(), completion(this.dataset)];
+  }
+
   #state() {
     const field = this.#field;
     const words = Object.fromEntries((this.dataset.words ?? "").split("\n").map((line) => line.split(/: (.*)/)));
@@ -112,7 +119,7 @@ export class CodeEditor extends HTMLElement {
       field.dispatchEvent(new InputEvent("input", { data: inserted.length === 1 ? inserted[0] : "" }));
     });
     const extensions = [
-      this.hasAttribute("data-plain") ? [] : [rust(), completion(this.dataset)],
+      this.#language(),
       this.hasAttribute("data-exercise") ? forPhones(words.symbols) : [],
       keys,
       edits,

@@ -44,7 +44,7 @@ function symbolKeys(label) {
 }
 
 /** Indents the wrapped parts of each line, so that wrapping does not hide the code's structure. */
-const indentedWrapping = EditorView.decorations.compute(["doc"], ({ doc }) => {
+export const indentedWrapping = EditorView.decorations.compute(["doc"], ({ doc }) => {
   const lines = Array.from({ length: doc.lines }, (_, index) => doc.line(index + 1));
   return Decoration.set(lines.map(({ from, text }) => {
     const indent = Math.min(text.length - text.trimStart().length + HANGING, MAX_INDENT);

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use crate::{TaskResult, say, shell};
 
 /// The names of the fuzz targets in `fuzz/Cargo.toml`.
-const TARGETS: [&str; 4] = ["link", "cli_args", "import", "figure"];
+const TARGETS: [&str; 5] = ["link", "cli_args", "import", "figure", "pseudocode"];
 
 /// The default fuzzing time per target, in seconds.
 const SECONDS: u32 = 60;

@@ -3,6 +3,7 @@
 
 pub mod actions;
 pub mod address;
+pub mod algorithm;
 pub(crate) mod camera;
 pub mod claims;
 pub mod clock;

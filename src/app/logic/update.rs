@@ -403,7 +403,7 @@ impl Model {
             Ok(link) => {
                 self.close_log();
                 self.become_another(Self::opening(link));
-                protocol::attach_drawing(self);
+                protocol::attach_own_work(self);
             }
             Err(bad) => {
                 self.pace = Pace::Still;

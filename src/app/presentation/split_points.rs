@@ -4,7 +4,7 @@
 
 use lightcone_course::lesson::sanitize;
 use lightcone_course::protocols::{self, rules};
-use lightcone_course::scenes::{loaded as scenes, sandbox, struck};
+use lightcone_course::scenes::{algorithm, loaded as scenes, sandbox, struck};
 use lightcone_diagram::instruments;
 
 use crate::logic::{lab, lesson};
@@ -32,11 +32,14 @@ pub fn lab() {
     picture::loaded::provide();
 }
 
-/// Registers the instruments, the Markdown parser, the protocols' rules, and the code that explains a step with them.
+/// Registers the instruments, the Markdown parser, the protocols' rules, the code that explains a step with them, and
+/// the language of algorithms.
 pub fn panels() {
     sanitize::provide_parser();
     instruments::loaded::provide();
     rules::provide();
+    algorithm::provide();
+    protocols::algorithm::provide();
     lab::loaded::provide_explainer();
 }
 

@@ -8,7 +8,6 @@ pub(crate) mod effect;
 pub(crate) mod ending;
 pub(crate) mod predict;
 pub(crate) mod protocol;
-pub(crate) mod replay;
 pub(crate) mod search;
 pub(crate) mod task;
 pub(crate) mod timeline;

@@ -356,10 +356,10 @@ impl Session {
         self.revision = Revision::fresh();
     }
 
-    /// Returns whether `spec` has this session's seed, program and drawing, which all its branches share.
+    /// Returns whether `spec` has this session's seed and source, which all its branches share.
     fn has_inputs_of(&self, spec: &RunSpec) -> bool {
-        (self.spec.seed, self.spec.program(), self.spec.drawing())
-            == (spec.seed, spec.program(), spec.drawing())
+        (self.spec.seed, self.spec.program(), self.spec.drawing(), self.spec.algorithm_text())
+            == (spec.seed, spec.program(), spec.drawing(), spec.algorithm_text())
     }
 
     /// Loads another run of the scene, positioned at its start. The history is kept if the seed and program

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use lightcone_course::protocols::search::Trial;
 
 use super::Command;
 use crate::settings::SettingArgs;
@@ -10,7 +11,7 @@ use crate::{CliError, protocols, search};
 
 #[derive(Debug, Args)]
 pub(super) struct SearchArgs {
-    /// Id of a protocol or a searchable simulation, such as paxos or ghost
+    /// Id of a protocol or a searchable simulation, such as paxos or ghost, or an algorithm's .algo file
     #[arg(required_unless_present_any = ["program", "link"])]
     scene: Option<String>,
     /// Search from a protocol's address, which includes the settings, the start and the user's commands
@@ -22,6 +23,9 @@ pub(super) struct SearchArgs {
     /// Stop searching a protocol after this many runs (default: depends on the protocol and the run's length)
     #[arg(long, value_name = "N", allow_negative_numbers = true)]
     runs: Option<String>,
+    /// Strike out each rule of a protocol in turn, and print what that breaks (default: a tenth of the runs for each)
+    #[arg(long, conflicts_with_all = ["program", "svg"])]
+    each_rule: bool,
     #[command(flatten)]
     settings: SettingArgs,
     /// Random seed for the faults injected into a program or a protocol (default: 1)
@@ -53,8 +57,14 @@ pub(super) struct SearchArgs {
 
 impl SearchArgs {
     pub(super) fn check(self) -> Result<Command, CliError> {
-        if self.link.is_some() || self.scene.as_deref().and_then(protocols::heading).is_some() {
+        let is_protocol = |name: &str| protocols::heading(name).is_some() || protocols::is_file(name);
+        if self.link.is_some() || self.scene.as_deref().is_some_and(is_protocol) {
             return self.check_protocol();
+        }
+        if self.each_rule {
+            return Err(CliError::Refused(
+                "--each-rule applies only to a protocol or an .algo file; leave it out".to_owned(),
+            ));
         }
         if self.property.is_some() || self.runs.is_some() {
             let namesake = self.scene.as_deref().and_then(lightcone_course::protocols::heading);
@@ -92,9 +102,11 @@ impl SearchArgs {
             None => self.settings.protocol_or_scene(self.scene.as_deref(), None)?,
         };
         let warnings = self.settings.run_warnings(&spec);
+        let rule_share = self.each_rule.then_some(if self.runs.is_some() { 1 } else { Trial::SHARE });
         let options = [self.property, self.seed, self.runs];
         let question = search::protocol::question(protocol, spec, options.each_ref().map(Option::as_deref))?;
-        let search = search::protocol::ProtocolSearch { question, json: self.json, svg: self.svg };
+        let search =
+            search::protocol::ProtocolSearch { question, json: self.json, svg: self.svg, rule_share };
         Ok(Command::Warn(warnings, Box::new(Command::SearchProtocol(Box::new(search)))))
     }
 }

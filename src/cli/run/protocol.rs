@@ -19,7 +19,7 @@ use crate::say;
 /// The protocol or drawing that is being run.
 #[derive(Debug)]
 pub(super) struct ProtocolReport {
-    protocol: Arc<Protocol>,
+    pub(super) protocol: Arc<Protocol>,
     /// The turn after which the Lab stops the run.
     last_turn: u64,
     /// The title or question in the address. Empty if there is none.
@@ -40,8 +40,8 @@ impl ProtocolReport {
     }
 
     /// Returns the protocol's standard name.
-    pub(super) fn name(&self) -> &'static str {
-        self.protocol.heading.title
+    pub(super) fn name(&self) -> &str {
+        &self.protocol.title
     }
 
     fn is_over(&self, engine: &Engine) -> bool {
@@ -55,7 +55,13 @@ impl ProtocolReport {
     /// Prints the summary of the run. `link` leads to the engine's position.
     pub(super) fn write_summary(&self, link: &Link, engine: &Engine, out: &mut dyn Write) -> io::Result<()> {
         let heading = self.protocol.heading;
-        writeln!(out, "{} ({}), seed {}", heading.title, crate::protocols::name(heading), link.spec.seed.0)?;
+        writeln!(
+            out,
+            "{} ({}), seed {}",
+            printable(self.name()),
+            crate::protocols::name(&heading),
+            link.spec.seed.0
+        )?;
         if !self.title.is_empty() {
             writeln!(out, "title: {}", self.title)?;
         }
@@ -67,7 +73,7 @@ impl ProtocolReport {
         let (struck, properties) =
             (safeguards::struck_in(&self.protocol, &link.spec), self.properties(&link.spec, engine));
         for safeguard in &struck {
-            writeln!(out, "struck out: {} ({})", safeguard.title, safeguard.id)?;
+            writeln!(out, "struck out: {} ({})", printable(&safeguard.title), safeguard.id)?;
         }
         let mut blame = None;
         if properties.iter().any(|it| it.is_harmful() || it.is_blocked) {
@@ -77,7 +83,7 @@ impl ProtocolReport {
         for property in &properties {
             let place = event(property).map(|event| format!(" at {event}")).unwrap_or_default();
             let text = match property.detail.as_str() {
-                "" => property.says.to_owned(),
+                "" => printable(&property.says).to_string(),
                 // The detail may contain the names in a user's drawing.
                 detail => format!("{}.", printable(detail)),
             };

@@ -9,12 +9,13 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use lightcone_app::lab::address::{self, AddressedRun};
 use lightcone_app::lab::search;
 use lightcone_app::matrix::thousands;
-use lightcone_app::route::{ProtocolRoute, ProtocolRun, Route};
+use lightcone_app::route::Route;
 use lightcone_course::protocols::Protocol;
 use lightcone_course::protocols::search::{Attempt, Failure, Question, Search, Worker};
 use lightcone_course::scenes::RunSpec;
 use lightcone_diagram::Theme;
 use lightcone_engine::base::Seed;
+use lightcone_words::controls::{Escaping, printable};
 use serde_json::{Value, json};
 
 use crate::run::{Output, RunCommand, Shared, Until};
@@ -25,6 +26,9 @@ use crate::{CliError, Status, cancel, say, values};
 const FIRST_BATCH: u64 = 64;
 const MAX_BATCH: u64 = 2_048;
 
+/// The number of steps that are drawn of a blocked run, which may repeat itself until its deadline.
+const BLOCKED_STEPS: u64 = 60;
+
 const NO_PROTOCOL: &str = "this is not the address of a protocol; copy one from the Lab, such as #home/paxos";
 
 /// The validated arguments of `search` on a protocol.
@@ -33,6 +37,8 @@ pub(crate) struct ProtocolSearch {
     pub(crate) question: Question,
     pub(crate) json: bool,
     pub(crate) svg: Option<PathBuf>,
+    /// The number by which the budget is divided for each rule, if each is to be struck out in turn.
+    pub(crate) rule_share: Option<u64>,
 }
 
 /// Returns the run and the protocol of the value of `--link`.
@@ -55,14 +61,14 @@ pub(crate) fn question(
     let mut question = search::question(&protocol, run, None);
     if let Some(given) = property {
         let all = protocol.property_names();
-        let Some((_, id)) = all.iter().find(|(name, id)| name.eq_ignore_ascii_case(given) || *id == given)
+        let Some((_, id)) = all.iter().find(|(name, id)| name.eq_ignore_ascii_case(given) || **id == given)
         else {
-            let ids = Vec::from_iter(all.iter().map(|it| it.1)).join(", ");
+            let ids = Vec::from_iter(all.iter().map(|it| it.1.as_str())).join(", ");
             return Err(CliError::Refused(format!(
                 "--property: there is no property {given:?}; choose one of {ids}"
             )));
         };
-        question.property = Some(*id);
+        question.property = Some((*id).clone());
     }
     if let Some(text) = seed {
         question.seed = Seed(values::whole("--seed", text)?);
@@ -80,16 +86,28 @@ impl ProtocolSearch {
     pub(crate) fn execute(&self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let search = self.finish(err);
         let (failure, tried) = (search.failure(), search.tried());
+        let coverage = search.coverage();
         let (result, status) = match failure {
             Some(_) => ("counterexample", Status::Failed),
-            None if search.is_over() => ("none-found", Status::Done),
-            None => ("cancelled", Status::Cancelled),
+            None if !search.is_over() => ("cancelled", Status::Cancelled),
+            None if coverage.as_ref().is_some_and(|it| !it.never_held.is_empty()) => {
+                ("never-held", Status::Failed)
+            }
+            None => ("none-found", Status::Done),
         };
-        let says = search::summary(&self.question, failure.as_ref(), tried);
+        if let Some(share) = self.rule_share {
+            if status == Status::Done {
+                let question =
+                    Question { budget: self.question.budget.div_ceil(share), ..self.question.clone() };
+                return super::each_rule::print(&question, self.json, out, err);
+            }
+            say(err, "no rule was struck out, because the search must first pass with all of them");
+        }
+        let says = search::conclusion(&search, failure.as_ref());
         match (&self.svg, &failure) {
             (Some(file), Some(failure)) => {
                 let svg = Output::Svg(file.clone(), lightcone_app::figure::WIDTH, Theme::Light);
-                self.print_run(failure, svg, out, err)?;
+                self.print_run(failure, Until::End, svg, out, err)?;
             }
             (Some(file), None) => {
                 say(err, &format!("there is no counterexample to draw, so {file:?} was not written"));
@@ -98,25 +116,38 @@ impl ProtocolSearch {
         }
         let heading = self.question.protocol.heading;
         if self.json {
-            let report = json!({
+            let mut report = json!({
                 "protocol": heading.id,
                 "settings": self.question.run.all_settings(),
                 "result": result,
                 "says": says,
                 "runs": { "single": tried.single, "random": tried.random, "overruled": tried.overruled },
-                "counterexample": failure.map(|it| self.describe(&it)),
+                "counterexample": failure.map(|it| describe(&self.question.protocol, &it)),
             });
-            serde_json::to_writer(&mut *out, &report).map_err(io::Error::from)?;
+            if let Some(coverage) = coverage {
+                report["never_held"] = json!(coverage.never_held);
+                report["lines_never_run"] = json!(coverage.never_run);
+            }
+            serde_json::to_writer(Escaping(&mut *out), &report).map_err(io::Error::from)?;
             writeln!(out)?;
             return Ok(status);
         }
-        writeln!(out, "{says}")?;
+        writeln!(out, "{}", printable(&says))?;
         if let Some(failure) = &failure {
             for action in search::actions(&self.question.protocol, &failure.run) {
-                writeln!(out, "  {action}")?;
+                writeln!(out, "  {}", printable(&action))?;
             }
-            self.print_run(failure, Output::Text, out, err)?;
-            self.print_run(failure, Output::Summary, out, err)?;
+            let steps = self.question.protocol.outcome(&failure.run).engine().turns();
+            if failure.is_blocked && steps > BLOCKED_STEPS {
+                self.print_run(failure, Until::Turns(BLOCKED_STEPS), Output::Text, out, err)?;
+                writeln!(
+                    out,
+                    "These are the first {BLOCKED_STEPS} of {steps} steps. The link opens them all."
+                )?;
+            } else {
+                self.print_run(failure, Until::End, Output::Text, out, err)?;
+            }
+            self.print_run(failure, Until::End, Output::Summary, out, err)?;
         }
         Ok(status)
     }
@@ -148,28 +179,26 @@ impl ProtocolSearch {
     fn print_run(
         &self,
         failure: &Failure,
+        until: Until,
         output: Output,
         out: &mut dyn Write,
         err: &mut dyn Write,
     ) -> Result<Status, CliError> {
         let shared = Some(Shared::of_protocol(self.question.protocol.clone(), &failure.run));
-        RunCommand { spec: failure.run.clone(), shared, until: Until::End, output, program: None }
-            .execute(out, err)
+        RunCommand { spec: failure.run.clone(), shared, until, output, program: None }.execute(out, err)
     }
+}
 
-    fn describe(&self, failure: &Failure) -> Value {
-        let protocol = &self.question.protocol;
-        let link = address::link_to_end(protocol, failure.run.clone()).write();
-        let run = Some(ProtocolRun::Link(link.trim_start_matches('#').to_owned()));
-        json!({
-            "property": failure.property,
-            "is_blocked": failure.is_blocked,
-            "faults": failure.faults,
-            "actions": search::actions(protocol, &failure.run),
-            "is_due_to_struck_rule": failure.is_due_to_struck_rule,
-            "link": ProtocolRoute { run, ..ProtocolRoute::bare(protocol.heading.id) }.to_fragment(),
-        })
-    }
+/// Returns the JSON form of `failure`.
+pub(super) fn describe(protocol: &Protocol, failure: &Failure) -> Value {
+    json!({
+        "property": failure.property,
+        "is_blocked": failure.is_blocked,
+        "faults": failure.faults,
+        "actions": search::actions(protocol, &failure.run),
+        "is_due_to_struck_rule": failure.is_due_to_struck_rule,
+        "link": address::of_run(protocol, &failure.run),
+    })
 }
 
 /// Makes the attempts from `first` to before `end` on all cores, and returns their results in order.

@@ -4,6 +4,7 @@ use lightcone_engine::base::{MessageId, NodeId};
 use lightcone_engine::sim::{Engine, Trace};
 
 use super::checks;
+use super::fault_model::FaultModel;
 use super::lanes::node_ids;
 use crate::lesson::{Pick, Reader};
 use crate::scenes::{Evidence, RunSpec};
@@ -20,6 +21,8 @@ pub struct Aim {
     /// The groups of nodes of which some may stay crashed without blocking the protocol.
     tolerated: Vec<(Share, Vec<&'static str>)>,
     search_runs: Option<u64>,
+    /// The only faults that the protocol claims to survive, if it lists them.
+    pub(super) model: Option<FaultModel>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -93,6 +96,9 @@ impl Aim {
 
     /// Returns whether the protocol claims to make progress while the nodes `down` stay crashed.
     pub(super) fn tolerates(&self, trace: &Trace, down: &[NodeId]) -> bool {
+        if let Some(model) = &self.model {
+            return model.tolerates(down);
+        }
         down.iter().all(|node| {
             self.tolerated.iter().any(|(share, group)| {
                 let is_member = |node: &NodeId| group.contains(&trace.name(*node));
@@ -122,7 +128,7 @@ impl Aim {
 }
 
 /// Returns the majority of servers that did not need any of the `missed` messages. Returns `None` if there is no
-/// such majority, or the run is not one of Raft.
+/// such majority, or the protocol has no leader.
 pub fn unaffected_majority(run: &RunSpec, engine: &Engine, missed: &[MessageId]) -> Option<Vec<NodeId>> {
     checks::unaffected_majority(&Evidence::new(engine, run, true), missed)
 }

@@ -79,6 +79,13 @@ catalogue! {
     "raft" + words: "task-raft-forgotten-log",
 }
 
+/// The protocols that *Edit* opens as an algorithm in pseudocode, each with the text of its `text.algo`.
+pub const TEXTS: [(&str, &str); 3] = [
+    ("two-phase-commit", read!("two-phase-commit", "text.algo")),
+    ("paxos", read!("paxos", "text.algo")),
+    ("raft", read!("raft", "text.algo")),
+];
+
 /// Returns the part of a `task.txt` that has the task `id`. Each part begins with a `goal:` line.
 const fn part(id: &str, file: &'static str) -> &'static str {
     let (bytes, mut start, mut at, mut is_found) = (file.as_bytes(), 0, 0, false);

@@ -30,14 +30,15 @@ mod snapshot;
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::late;
-use lightcone_engine::sim::{EventKind, NodeStatus, Note, Role};
+use lightcone_engine::sim::{EventKind, NodeStatus, Note, Role, Trace};
 use lightcone_words::{say, translate};
 
 use self::observations::Observation::{self, Naming, Plain};
-pub(super) use self::raft::unaffected_majority;
-use crate::scenes::{Evidence, by_hand};
-
-pub(super) use self::raft::is_deposed;
+pub(super) use self::operations::values_on_disks;
+pub(super) use self::raft::{leaders, sitting_leader, unaffected_majority};
+pub use self::snapshot::buffered;
+pub(super) use self::snapshot::unused_amounts;
+use crate::scenes::{Evidence, RunSpec, by_hand};
 
 pub(super) type Check = fn(&Evidence<'_>) -> PropertyState;
 
@@ -46,8 +47,18 @@ pub(super) type FindMilestone = fn(&Evidence<'_>) -> Option<EventId>;
 
 pub(super) type FindLandmarks = fn(&Evidence<'_>) -> Vec<super::Landmark>;
 
-/// The checks that also find landmarks.
-pub(super) const LANDMARKS: &[(&str, FindLandmarks)] = &[("paxos-agreement", paxos::landmarks)];
+/// Says why a run misses the goal of a task, if that is known.
+type ExplainMiss = fn(&Trace) -> Option<String>;
+
+/// A safeguard that no single value of a dial strikes.
+#[derive(Debug)]
+pub(super) struct Combination {
+    /// The first of the dials concerned.
+    pub dial: &'static str,
+    pub is_struck: fn(&RunSpec) -> bool,
+    /// Returns the nearest dials and values with which the rule is struck, or else in force.
+    pub dials: fn(&RunSpec, bool) -> Vec<(String, &'static str)>,
+}
 
 /// The ID of a liveness check, a clause in English that describes the event which satisfies it, and a function that
 /// finds that event.
@@ -58,12 +69,32 @@ struct Table {
     properties: &'static [(&'static str, Check)],
     milestones: &'static [Milestone],
     observations: &'static [(&'static str, Observation)],
+    /// The checks that also find landmarks.
+    landmarks: &'static [(&'static str, FindLandmarks)],
+    /// The IDs of the built-in tasks whose misses neither the picture nor the headline explains.
+    misses: &'static [(&'static str, ExplainMiss)],
+    /// The combinations that a safeguard can name after `by`.
+    combinations: &'static [(&'static str, &'static Combination)],
+}
+
+impl Table {
+    const EMPTY: Self = Self {
+        properties: &[],
+        milestones: &[],
+        observations: &[],
+        landmarks: &[],
+        misses: &[],
+        combinations: &[],
+    };
 }
 
 /// Collects each field of the modules' tables separately, so that a screen downloads only those that it uses.
 macro_rules! tables {
     ($($module:ident),*) => {
         pub(super) const PROPERTIES: &[&[(&str, Check)]] = &[$($module::TABLE.properties),*];
+        pub(super) const LANDMARKS: &[&[(&str, FindLandmarks)]] = &[$($module::TABLE.landmarks),*];
+        pub(super) const COMBINATIONS: &[&[(&str, &Combination)]] = &[$($module::TABLE.combinations),*];
+        const MISSES: &[&[(&str, ExplainMiss)]] = &[$($module::TABLE.misses),*];
         const MILESTONES: &[&[Milestone]] = &[$($module::TABLE.milestones),*];
         const ALL_OBSERVATIONS: &[&[(&str, Observation)]] =
             &[observations::GENERAL, $($module::TABLE.observations),*];
@@ -78,7 +109,7 @@ late! {
     pub fn provide_observations;
 }
 
-/// Looks up `name` in [`PROPERTIES`] or [`OBSERVATIONS`].
+/// Looks up `name` in one of the collected tables, such as [`PROPERTIES`].
 pub(super) fn find<T: Copy>(tables: &[&[(&str, T)]], name: &str) -> Option<T> {
     tables.iter().find_map(|table| Some(table.iter().find(|it| it.0 == name)?.1))
 }
@@ -97,6 +128,11 @@ pub(super) fn listed<T>(tables: &[&[(&str, T)]]) -> String {
 pub(super) fn milestone(id: &str) -> Option<(&'static str, FindMilestone)> {
     let &(_, clause, find) = MILESTONES.iter().find_map(|table| table.iter().find(|it| it.0 == id))?;
     Some((translate(clause), find))
+}
+
+/// Says why the run with this `trace` does not violate the property of the built-in task `id`, if that is known.
+pub fn explain_miss(id: &str, trace: &Trace) -> Option<String> {
+    find(MISSES, id)?(trace)
 }
 
 /// The state of a property at one moment. Each text is a translated clause about the listed nodes.

@@ -1,14 +1,12 @@
 //! The buttons that are specific to a protocol, such as *Write* and *Pause*.
 
-use std::cell::{Cell, RefCell};
+use std::cell::Cell;
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Act, Engine, NoteKind, ScriptStep};
-use lightcone_programs::ledger::split_payment;
-use lightcone_programs::store::KEEPS;
 use lightcone_words::translate;
 
-use super::Protocol;
+use super::{Protocol, checks};
 use crate::lesson::Names;
 use crate::scenes::RunSpec;
 
@@ -85,11 +83,7 @@ impl CommandSpec {
 /// Returns the test of whether a value is new for the command `name`, so that a read shows which write it has seen. It
 /// must differ from the values of the script, of edited disks and of the `other` actions.
 pub(super) fn is_new_value(engine: &Engine, name: &str, other: &[&Act]) -> impl Fn(&u64) -> bool + use<> {
-    let (trace, last) = (engine.trace(), last_scripted(engine, name));
-    let at_start = trace.events().take_while(|it| trace.turn_of(*it) == 0);
-    let on_disks =
-        at_start.filter(|it| trace.label_word(*it) == KEEPS).filter_map(|it| trace.label_number(it));
-    let mut taken = Vec::from_iter(on_disks.map(u64::from));
+    let (mut taken, last) = (checks::values_on_disks(engine.trace()), last_scripted(engine, Some(name)));
     taken.extend(other.iter().filter_map(|it| number_of(it, name)));
     move |value| last < *value && *value <= MAX_VALUE && !taken.contains(value)
 }
@@ -105,36 +99,24 @@ pub(super) fn next_value(engine: &Engine, name: &str) -> u64 {
     values.find(is_new_value(engine, name, &other)).unwrap_or(0)
 }
 
+/// Returns a number above the arguments of all commands of any name, in the script and among the `other` actions.
+pub(super) fn unique_value(engine: &Engine, other: &[&Act]) -> u64 {
+    let numbers =
+        other.iter().filter_map(|it| if let Act::Order { number, .. } = it { Some(*number) } else { None });
+    numbers.fold(last_scripted(engine, None), u64::max).saturating_add(1)
+}
+
 /// Returns all the actions on the engine's tape.
 pub(super) fn recorded(engine: &Engine) -> Vec<&Act> {
     engine.tape().actions().iter().map(|it| &it.act).collect()
 }
 
-/// Returns the amounts that neither the script nor one of the `other` actions has, with the round ones first.
-pub(super) fn unused_amounts(engine: &Engine, other: &[&Act]) -> Vec<u64> {
-    let mut amounts = vec![20, 10, 30, 15, 25, 5];
-    amounts.extend((1..50).filter(|it| it % 5 != 0));
-    for act in other {
-        if let Act::Order { number, .. } = act {
-            amounts.retain(|it| it != number);
-        }
-    }
-    let amounts = RefCell::new(amounts);
-    engine.setup().script.clone().retain(|step| {
-        if let ScriptStep::Order(_, order) = step {
-            amounts.borrow_mut().retain(|it| *it != u64::from(split_payment(order.number).1));
-        }
-        true
-    });
-    amounts.into_inner()
-}
-
-/// Returns the greatest argument that the script gives to the command `name`, or 0.
-fn last_scripted(engine: &Engine, name: &str) -> u64 {
+/// Returns the greatest argument that the script gives to the command `name` or to any command, or 0.
+fn last_scripted(engine: &Engine, name: Option<&str>) -> u64 {
     let scripted = Cell::new(0);
     engine.setup().script.clone().retain(|step| {
         if let ScriptStep::Order(_, order) = step
-            && order.what.as_str() == name
+            && name.is_none_or(|name| order.what == name)
         {
             scripted.set(order.number.max(scripted.get()));
         }
@@ -194,7 +176,7 @@ impl Protocol {
             }
             let number = match number {
                 Some(fixed) => fixed,
-                None if is_given => last_scripted(engine, what) + 1 + earlier,
+                None if is_given => last_scripted(engine, Some(what)) + 1 + earlier,
                 None => (1..=MAX_VALUE).filter(is_new_value(engine, what, &[])).nth(earlier as usize)?,
             };
             Some(format!("{time}{what} {number} at {}", spec.node))

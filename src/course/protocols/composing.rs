@@ -2,11 +2,12 @@
 //! tests of edited disks.
 
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::{Act, Engine, EventKind, Order, Settings, Trace};
+use lightcone_engine::sim::{Act, Engine, EventKind, Order, Settings, Trace, Word};
 use lightcone_words::{fill, say, translate};
 
 use super::Protocol;
-use super::commands::{is_new_value, next_value, recorded, unused_amounts};
+use super::checks::unused_amounts;
+use super::commands::{is_new_value, next_value, recorded, unique_value};
 use super::conditions::{self, Condition};
 use super::lanes::node_ids;
 use crate::lesson::{Reader, read_setting};
@@ -24,46 +25,62 @@ pub struct Offer {
 /// The actions that a protocol offers besides faults.
 #[derive(Debug, Default)]
 pub(super) struct Composing {
-    commands: Vec<CommandOffer>,
-    timers: Vec<TimerOffer>,
+    pub(super) commands: Vec<CommandOffer>,
+    pub(super) timers: Vec<TimerOffer>,
     /// The IDs of the nodes that can restart without their disk.
-    wipeable: Vec<&'static str>,
+    pub(super) wipeable: Vec<Word>,
     /// The settings that make a run empty, if it can be.
-    empty: Option<Settings>,
+    pub(super) empty: Option<Settings>,
     /// The tests of a start state, each with the sentence that names the rule which the state breaks.
     impossible: Vec<(Condition, &'static str)>,
 }
 
 #[derive(Debug)]
-struct CommandOffer {
-    nodes: Vec<&'static str>,
-    label: &'static str,
-    what: &'static str,
-    argument: Argument,
+pub(super) struct CommandOffer {
+    pub nodes: Vec<Word>,
+    pub label: Word,
+    pub what: Word,
+    pub argument: Argument,
 }
 
 /// A timer that the user may fire.
 #[derive(Debug)]
-struct TimerOffer {
-    node: &'static str,
-    timer: &'static str,
+pub(super) struct TimerOffer {
+    pub node: Word,
+    pub timer: Word,
     /// The entry's English label, or `None` for *Time out*. A timer that stands for work needs its own.
-    label: Option<&'static str>,
+    pub label: Option<&'static str>,
 }
 
 /// The way in which a command's argument is chosen.
 #[derive(Clone, Copy, Debug)]
-enum Argument {
+pub(super) enum Argument {
     Fixed(u64),
     /// `NEXT`: a new value each time.
     Next,
+    /// A number that no command of any name has had.
+    Unique,
     /// `AMOUNT`: an amount that no other command has, and that the node can afford.
     Amount,
 }
 
 impl CommandOffer {
     fn label(&self, number: u64) -> String {
-        fill(translate(self.label), &[("n", &number.to_string())])
+        fill(translate(&self.label), &[("n", &number.to_string())])
+    }
+
+    pub(super) fn is_for(&self, node: &str) -> bool {
+        self.nodes.iter().any(|it| it == node)
+    }
+
+    /// Returns the arguments to try in the engine's state, best first.
+    pub(super) fn numbers(&self, engine: &Engine) -> Vec<u64> {
+        match self.argument {
+            Argument::Fixed(number) => vec![number],
+            Argument::Next => vec![next_value(engine, &self.what)],
+            Argument::Unique => vec![unique_value(engine, &recorded(engine))],
+            Argument::Amount => unused_amounts(engine, &recorded(engine)),
+        }
     }
 }
 
@@ -87,21 +104,22 @@ impl Composing {
                     }
                     _ => (order, Argument::Fixed(0)),
                 };
-                self.commands.push(CommandOffer { nodes: node_ids(run, nodes)?, label, what, argument });
+                let nodes = node_ids(run, nodes)?.into_iter().map(Word::new).collect();
+                self.commands.push(CommandOffer { nodes, label: label.into(), what: what.into(), argument });
             }
             ("offer", _) => return Err("write `offer: NODE, NODE | Write x={n} | write NEXT`".to_owned()),
             ("timeout", &[nodes, timers] | &[nodes, timers, _]) => {
                 let label = fields.get(2).copied();
                 for node in node_ids(run, nodes)? {
                     self.timers.extend(timers.split(',').map(|timer| TimerOffer {
-                        node,
-                        timer: timer.trim(),
+                        node: node.into(),
+                        timer: timer.trim().into(),
                         label,
                     }));
                 }
             }
             ("timeout", _) => return Err("write `timeout: NODE, NODE | TIMER, TIMER`".to_owned()),
-            ("wipe", &[nodes]) => self.wipeable.extend(node_ids(run, nodes)?),
+            ("wipe", &[nodes]) => self.wipeable.extend(node_ids(run, nodes)?.into_iter().map(Word::new)),
             ("wipe", _) => return Err("write `wipe: NODE, NODE`".to_owned()),
             ("empty", _) => {
                 let settings = self.empty.get_or_insert_default();
@@ -126,17 +144,13 @@ impl Protocol {
     pub fn offers(&self, engine: &Engine, node: NodeId) -> Vec<Offer> {
         let Some(id) = engine.trace().names().get(node.index()) else { return Vec::new() };
         let mut offers = Vec::new();
-        for command in self.composing.commands.iter().filter(|it| it.nodes.contains(&id.as_str())) {
-            let numbers = match command.argument {
-                Argument::Fixed(number) => vec![number],
-                Argument::Next => vec![next_value(engine, command.what)],
-                Argument::Amount => unused_amounts(engine, &recorded(engine)),
-            };
+        for command in self.composing.commands.iter().filter(|it| it.is_for(id)) {
             let is_obeyed =
-                |&number: &u64| engine.would_obey(node, &Order { what: command.what.into(), number });
-            if let Some(number) = numbers.into_iter().find(is_obeyed) {
+                |&number: &u64| engine.would_obey(node, &Order { what: command.what.clone(), number });
+            if let Some(number) = command.numbers(engine).into_iter().find(is_obeyed) {
                 let label = command.label(number);
-                offers.push(Offer { label, act: Act::Order { node, what: command.what.to_owned(), number } });
+                offers
+                    .push(Offer { label, act: Act::Order { node, what: command.what.to_string(), number } });
             }
         }
         if let Some(timer) = engine.earliest_timer(node).and_then(|timer| self.timer_offer(id, timer)) {
@@ -151,11 +165,12 @@ impl Protocol {
     pub(super) fn menu_has_command(&self, engine: &Engine, act: &Act, other: &[&Act]) -> bool {
         let Act::Order { node, what, number } = act else { return false };
         let Some(id) = engine.trace().names().get(node.index()) else { return false };
-        let mut own =
-            self.composing.commands.iter().filter(|it| it.what == what && it.nodes.contains(&id.as_str()));
+        let mut own = self.composing.commands.iter().filter(|it| *it.what == **what && it.is_for(id));
+        let has_number = |it: &&Act| matches!(it, Act::Order { number: taken, .. } if taken == number);
         own.any(|command| match command.argument {
             Argument::Fixed(fixed) => fixed == *number,
             Argument::Next => is_new_value(engine, what, other)(number),
+            Argument::Unique => unique_value(engine, &[]) <= *number && !other.iter().any(has_number),
             Argument::Amount => unused_amounts(engine, other).contains(number),
         })
     }
@@ -167,7 +182,7 @@ impl Protocol {
     /// Returns the label under which the menu of the node with the ID `node` offers the command `what` with the argument
     /// `number`.
     pub fn command_label(&self, node: &str, what: &str, number: u64) -> String {
-        match self.composing.commands.iter().find(|it| it.what == what && it.nodes.contains(&node)) {
+        match self.composing.commands.iter().find(|it| it.what == what && it.is_for(node)) {
             Some(command) => command.label(number),
             None if number == 0 => what.to_owned(),
             None => format!("{what} {number}"),
@@ -186,7 +201,7 @@ impl Protocol {
 
     /// Returns whether the node with the ID `node` can restart without its disk.
     pub fn is_wipeable(&self, node: &str) -> bool {
-        self.composing.wipeable.contains(&node)
+        self.composing.wipeable.iter().any(|it| it == node)
     }
 
     /// Returns the settings that remove the prepared workload, or `None` if the protocol cannot start empty.

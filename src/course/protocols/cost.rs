@@ -6,9 +6,6 @@ use lightcone_engine::sim::Engine;
 use super::{Protocol, checks};
 use crate::scenes::{Evidence, RunSpec};
 
-/// The check of a protocol whose nodes never run out of work.
-const ENDLESS: &str = "lease-progress";
-
 /// The cost of a run. Unlike the time at which the Lab stops the run, it can be compared with another run's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cost {
@@ -28,11 +25,10 @@ impl Protocol {
     /// the protocol's job, or that event has not happened.
     pub fn cost(&self, run: &RunSpec, engine: &Engine) -> Option<Cost> {
         let trace = engine.trace();
-        let (milestone, find) = self.properties.iter().find_map(|it| checks::milestone(it.id))?;
+        let (milestone, find) = self.properties.iter().find_map(|it| checks::milestone(&it.id))?;
         let event = find(&Evidence::new(engine, run, false))?;
         // Nodes may retransmit to an unreachable node for as long as the run lasts.
-        let is_endless =
-            self.properties.iter().any(|it| it.id == ENDLESS) || trace.spans().any(|it| it.to.is_none());
+        let is_endless = self.is_endless || trace.spans().any(|it| it.to.is_none());
         let sends = trace.message_ids().filter_map(|it| trace.sent(it)).filter(|sent| {
             !engine.is_agent(trace.node(*sent)) && !self.background.contains(&trace.label_word(*sent))
         });

@@ -40,8 +40,6 @@ pub fn of_drawing(plan: &Arc<Plan>) -> Arc<Protocol> {
     let properties = drawing::SCENE.claims.iter().zip(checks);
     let setting = |name, title, off, on| Setting { name, title, choices: vec![(0, off), (1, on)] };
     Arc::new(Protocol {
-        heading: &HEADING,
-        run,
         settings: vec![
             setting(
                 drawing::RETRY_DIAL,
@@ -56,18 +54,8 @@ pub fn of_drawing(plan: &Arc<Plan>) -> Arc<Protocol> {
                 say!("dial.drawing.deduplicate.on"),
             ),
         ],
-        lesson_dials: Vec::new(),
-        lanes: super::Lanes::default(),
-        aim: super::Aim::default(),
-        ending: Ending::RunsOut(Arc::clone(plan)),
-        labelled_once: Vec::new(),
-        background: Vec::new(),
         properties: properties.map(|(claim, (name, check))| PropertySpec::new(claim, name, check)).collect(),
-        commands: Vec::new(),
-        composing: super::composing::Composing::default(),
-        news: Vec::new(),
-        placeholders: Vec::new(),
-        scenarios: Vec::new(),
+        ..Protocol::new(HEADING, run, Ending::RunsOut(Arc::clone(plan)))
     })
 }
 

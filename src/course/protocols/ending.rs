@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use lightcone_engine::base::{Duration, TrueTime};
-use lightcone_engine::sim::{Act, Ended, Engine, Position, Recording};
+use lightcone_engine::sim::{Act, Ended, Engine, MessageRef, Position, Recording};
 
+use super::properties::PropertySpec;
 use super::{Property, Protocol};
 use crate::scenes::drawing::Plan;
 use crate::scenes::{Evidence, RunSpec};
@@ -29,7 +30,13 @@ pub(super) struct Settling {
     pub watch: Duration,
     /// The minimum time for which a run continues after a pause, if that is longer than `watch`.
     pub watch_pause: Duration,
+    /// Whether nobody has said which messages are periodic. The run then settles by being idle, or by keeping its
+    /// properties for the time `watch`.
+    pub lingers: bool,
 }
+
+/// The number of turns of a lingering run after which its properties are checked ever more rarely.
+const CLOSE_WATCH: u64 = 100;
 
 /// A run at the point where the Lab stops it.
 pub struct Outcome {
@@ -45,6 +52,11 @@ impl Outcome {
     pub fn engine(&self) -> &Engine {
         self.recording.engine()
     }
+}
+
+/// Returns the time until `message` arrives, which on a FIFO link includes the wait for earlier ones.
+pub(super) fn time_left(engine: &Engine, message: MessageRef) -> Duration {
+    engine.in_flight().iter().find(|it| it.name == message).map_or(Duration::ZERO, |it| it.remaining)
 }
 
 /// Simulates all the turns of `run` up to and including the time `end`.
@@ -98,11 +110,43 @@ impl Protocol {
         let mut engine = Engine::with_tape(Arc::new(run.setup()), run.tape.clone(), true);
         let (earliest, deadline) = settling.replay_actions(run, &mut engine);
         let deadline = deadline.min(engine.setup().horizon);
+        if settling.lingers {
+            return self.lingering_end(run, engine, settling.watch, (earliest, deadline));
+        }
         while engine.halt().is_none() {
             let settled = (!self.is_pending(run, &engine)).then(|| self.last_arrival(&engine).max(earliest));
             let end = settled.map_or(deadline, |settled| settled.min(deadline));
             if !engine.step().is_ok_and(|turn| turn.at <= end) {
                 return end;
+            }
+        }
+        engine.now()
+    }
+
+    /// Returns the end of a run that [lingers](Settling::lingers), given its earliest end and its deadline.
+    fn lingering_end(
+        &self,
+        run: &RunSpec,
+        mut engine: Engine,
+        watch: Duration,
+        (earliest, deadline): (TrueTime, TrueTime),
+    ) -> TrueTime {
+        let (mut settled, mut next_check) = (None, 0);
+        while engine.halt().is_none() {
+            let now = engine.now();
+            if engine.turns() >= next_check {
+                next_check = engine.turns() + engine.turns() / CLOSE_WATCH;
+                settled = settled.or(Some(now)).filter(|_| self.is_settled(run, &engine));
+            }
+            let end = settled.map_or(deadline, |since| (since + watch).max(earliest).min(deadline));
+            match engine.step() {
+                Ok(turn) if turn.at <= end => {}
+                // The margin leaves room for the last event's label.
+                Err(Ended::Idle) if !self.is_pending(run, &engine) => {
+                    return end.min(now + Duration(watch.0 / 32));
+                }
+                Err(Ended::Limit(_)) => return engine.now(),
+                _ => return end,
             }
         }
         engine.now()
@@ -116,15 +160,22 @@ impl Protocol {
         }
     }
 
-    /// Returns whether no property is pending, and only background messages are in flight.
+    /// Returns whether no property is pending, and only background messages are in flight. A lingering run has only its
+    /// properties to tell.
     pub(super) fn is_settled(&self, run: &RunSpec, engine: &Engine) -> bool {
-        self.last_arrival(engine) == engine.now() && !self.is_pending(run, engine)
+        let is_quiet = match self.ending {
+            Ending::Settles(Settling { lingers: true, .. }) => {
+                self.properties.iter().any(PropertySpec::can_be_open)
+            }
+            _ => self.last_arrival(engine) == engine.now(),
+        };
+        is_quiet && !self.is_pending(run, engine)
     }
 
     fn is_pending(&self, run: &RunSpec, engine: &Engine) -> bool {
         let evidence = Evidence::new(engine, run, false);
         // Liveness properties are listed last, so this order usually saves the other checks.
-        self.properties.iter().rev().any(|spec| spec.outcome(&evidence).is_open())
+        self.properties.iter().rev().any(|spec| spec.is_open(&evidence))
     }
 
     /// Returns the time at which the messages in flight complete their current hop, ignoring background ones.
@@ -138,6 +189,22 @@ impl Protocol {
 }
 
 impl Settling {
+    /// Returns the deadline of a run with these times of its last action and of its earliest end.
+    pub(super) fn deadline_after(&self, last_action: TrueTime, earliest: TrueTime) -> TrueTime {
+        // The last command or late message of a lingering run comes one `watch` before its earliest end.
+        let felt =
+            if self.lingers { TrueTime(earliest.0.saturating_sub(self.watch.0)) } else { TrueTime::ZERO };
+        (last_action.max(felt) + self.deadline).max(earliest)
+    }
+
+    /// Returns how long a lingering run may still feel `act`, which `engine` has just applied.
+    pub(super) fn reach(&self, act: &Act, engine: &Engine) -> Duration {
+        match act {
+            Act::Delay(message, _) if self.lingers => time_left(engine, *message),
+            _ => Duration::ZERO,
+        }
+    }
+
     fn earliest_end(&self, run: &RunSpec) -> TrueTime {
         if run.dials().is_empty_run() { TrueTime::ZERO } else { self.earliest_end }
     }
@@ -167,11 +234,14 @@ impl Settling {
             if is_applied && !action.act.is_timing() && !matches!(action.act, Act::Order { .. }) {
                 earliest = earliest.max(engine.now() + self.watch);
             }
+            if is_applied && self.lingers && !action.act.is_timing() {
+                earliest = earliest.max(engine.now() + self.reach(&action.act, engine) + self.watch);
+            }
             if is_applied && matches!(action.act, Act::Pause(_)) {
                 earliest = earliest.max(engine.now() + self.watch_pause);
             }
         }
-        let deadline = engine.now() + self.deadline;
+        let deadline = self.deadline_after(engine.now(), earliest);
         // A postponed repair has no turn of its own. It belongs to the next one, however late that is.
         while engine.has_postponed_act() && engine.step().is_ok() {
             earliest = earliest.max(engine.now());

@@ -79,7 +79,10 @@ pub fn headings() -> &'static [Heading] {
     &ALL
 }
 
-/// Looks up the heading of a built-in protocol, or that of the user's drawing.
+/// Looks up the heading of a built-in protocol, or that of the user's drawing or algorithm.
 pub fn heading(id: &str) -> Option<&'static Heading> {
-    headings().iter().chain([&super::drawing::HEADING]).find(|heading| heading.id == id)
+    headings()
+        .iter()
+        .chain([&super::drawing::HEADING, &super::algorithm::HEADING])
+        .find(|heading| heading.id == id)
 }

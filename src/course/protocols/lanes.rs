@@ -3,9 +3,8 @@
 //!
 //! A band reads the rows of its node's card, so the two always agree in value and colour.
 
-use lightcone_engine::base::{EventId, NodeId};
-use lightcone_engine::sim::{Engine, NodeCard, Trace, Widget};
-use lightcone_programs::ledger::FifoStation;
+use lightcone_engine::base::EventId;
+use lightcone_engine::sim::{NodeCard, Trace, Widget, Word};
 use lightcone_words::translate;
 
 use crate::lesson::{Pick, Reader};
@@ -15,9 +14,9 @@ use crate::scenes::RunSpec;
 #[derive(Debug, Default)]
 pub struct Lanes {
     /// The English roles, by node ID.
-    roles: Vec<(&'static str, &'static str)>,
+    roles: Vec<(Word, Word)>,
     /// The parts of the bands' labels, by node ID.
-    bands: Vec<(&'static str, Part)>,
+    bands: Vec<(Word, Part)>,
     /// The names of clock readings, each with the events at which it is taken.
     readings: Vec<(&'static str, Pick)>,
     /// The card rows of a snapshot algorithm, if the protocol is one.
@@ -26,17 +25,28 @@ pub struct Lanes {
     pub lease: Option<(&'static str, Vec<&'static str>)>,
     /// The labels of the routine messages and local events of which only the first in view is labelled.
     pub labelled_first: Vec<&'static str>,
+    /// The remarks that the diagram adds to events, if any.
+    pub remarks: Option<Remarks>,
     /// Whether scenarios open in the protocol's own picture instead of the diagram.
     pub opens_in_picture: bool,
 }
 
+/// A kind of remark on the events of a diagram.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Remarks {
+    /// The replies that formed a read's quorum and a write's, and the origin of a version.
+    Quorums,
+    /// The two vectors that the latest arrival merged.
+    Merges,
+}
+
 /// A part of a band's label, such as `term {term}`.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 struct Part {
     /// The English text, which holds the placeholder.
-    text: &'static str,
+    text: Word,
     /// The card row that fills the placeholder.
-    row: &'static str,
+    row: Word,
     /// The value that stands for "none", at which the part is omitted.
     unless: Option<&'static str>,
 }
@@ -64,8 +74,8 @@ pub struct BandValue {
 }
 
 impl Lanes {
-    pub(super) const KEYS: [&'static str; 7] =
-        ["role", "band", "reading", "snapshot", "lease", "label first", "scenarios open in"];
+    pub(super) const KEYS: [&'static str; 8] =
+        ["role", "band", "reading", "snapshot", "lease", "remarks", "label first", "scenarios open in"];
 
     /// Reads a line with one of [`Self::KEYS`].
     pub(super) fn read(
@@ -77,7 +87,7 @@ impl Lanes {
         match key {
             "role" => {
                 let (nodes, role) = value.split_once(" = ").ok_or("write `role: NODE, NODE = role`")?;
-                self.roles.extend(node_ids(run, nodes)?.into_iter().map(|node| (node, role)));
+                self.roles.extend(node_ids(run, nodes)?.into_iter().map(|node| (node.into(), role.into())));
             }
             "band" => {
                 let (nodes, parts) =
@@ -85,7 +95,7 @@ impl Lanes {
                 let nodes = node_ids(run, nodes)?;
                 for text in parts.split('|') {
                     let part = Part::read(text.trim())?;
-                    self.bands.extend(nodes.iter().map(|node| (*node, part)));
+                    self.bands.extend(nodes.iter().map(|node| (Word::new(node), part.clone())));
                 }
             }
             "reading" => {
@@ -96,6 +106,13 @@ impl Lanes {
                 let (lock, holders) =
                     value.split_once(" | ").ok_or("write `lease: LOCK | HOLDER, HOLDER`")?;
                 self.lease = Some((node_ids(run, lock)?[0], node_ids(run, holders)?));
+            }
+            "remarks" => {
+                self.remarks = Some(match value {
+                    "quorums" => Remarks::Quorums,
+                    "merges" => Remarks::Merges,
+                    _ => return Err("write `remarks: quorums` or `remarks: merges`".to_owned()),
+                });
             }
             "label first" => self.labelled_first.extend(value.split(',').map(str::trim)),
             "snapshot" => {
@@ -113,8 +130,17 @@ impl Lanes {
         Ok(())
     }
 
+    /// Gives `node` a role, if there is one to name, and a band that shows these `rows` of its card.
+    pub(super) fn add(&mut self, node: &Word, role: Option<&Word>, rows: &[Word]) {
+        self.roles.extend(role.map(|role| (node.clone(), role.clone())));
+        for row in rows {
+            let text = format!("{row} {{{row}}}").into();
+            self.bands.push((node.clone(), Part { text, row: row.clone(), unless: None }));
+        }
+    }
+
     /// Returns the translated role of the node with the ID `node`, if it has one.
-    pub fn role(&self, node: &str) -> Option<&'static str> {
+    pub fn role(&self, node: &str) -> Option<&str> {
         self.roles.iter().find(|(id, _)| *id == node).map(|(_, role)| translate(role))
     }
 
@@ -128,17 +154,17 @@ impl Lanes {
     pub fn band(&self, node: &str, card: &NodeCard) -> BandValue {
         let mut band = BandValue::default();
         for (_, part) in self.bands.iter().filter(|(id, _)| *id == node) {
-            if card.rows.iter().any(|row| row.label == *part.row) {
+            if card.rows.iter().any(|row| *row.label == *part.row) {
                 band.colour = None;
             }
-            let Some((value, colour)) = row_value(card, part.row) else { continue };
+            let Some((value, colour)) = row_value(card, &part.row) else { continue };
             if part.unless == Some(&value) {
                 continue;
             }
             // Like an arrow, a value without a colour takes that of its number, such as the ballot in `(2, Rome)`.
             let number = value.trim_start_matches('(').split(',').next().and_then(|it| it.parse().ok());
             band.colour = colour.or(number.filter(|number| *number > 0));
-            band.parts.push((translate(part.text).replace(&format!("{{{}}}", part.row), &value), value));
+            band.parts.push((translate(&part.text).replace(&format!("{{{}}}", part.row), &value), value));
         }
         band
     }
@@ -157,17 +183,14 @@ impl Lanes {
     }
 }
 
-/// Lists the channel and the sequence number of each message that the FIFO channels of `node` are holding back.
-pub fn buffered(engine: &Engine, node: NodeId) -> Vec<(usize, u32)> {
-    engine.program::<FifoStation>(node).map(FifoStation::buffered).unwrap_or_default()
-}
-
 impl Part {
     fn read(text: &'static str) -> Result<Self, String> {
         let (text, unless) =
             text.split_once(" unless ").map_or((text, None), |(text, value)| (text, Some(value)));
         match text.split_once('{').and_then(|(_, rest)| rest.split_once('}')) {
-            Some((row, rest)) if !row.is_empty() && !rest.contains('{') => Ok(Self { text, row, unless }),
+            Some((row, rest)) if !row.is_empty() && !rest.contains('{') => {
+                Ok(Self { text: text.into(), row: row.into(), unless })
+            }
             _ => Err(format!("{text:?} must name one row of the card; write `term {{term}}`")),
         }
     }

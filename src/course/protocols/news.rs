@@ -5,8 +5,7 @@
 use std::cmp::Reverse;
 
 use lightcone_engine::base::{EventId, NodeId};
-use lightcone_engine::sim::{Act, Engine};
-use lightcone_programs::raft::{Role, Server};
+use lightcone_engine::sim::{Act, Engine, Word};
 use lightcone_words::{fill, translate};
 
 use super::checks::observations::Values;
@@ -19,7 +18,7 @@ use crate::scenes::{Evidence, RunSpec, Verdict};
 #[derive(Debug)]
 pub(super) struct News {
     /// The ID of the property whose failure the text explains, or `None` if it is for a run without failures.
-    property: Option<&'static str>,
+    property: Option<Word>,
     /// The event that the text reports, or `None` for the one that violates the property.
     event: Option<Pick>,
     conditions: Vec<Condition>,
@@ -49,7 +48,7 @@ impl News {
     pub(super) fn read(
         reader: &Reader,
         run: &RunSpec,
-        property: Option<&'static str>,
+        property: Option<Word>,
         fields: &[&'static str],
     ) -> Result<Self, String> {
         let &[when, text] = fields else {
@@ -103,7 +102,7 @@ impl Protocol {
         self.latest_news(lines, &Evidence::new(engine, run, true), property)
     }
 
-    /// Returns the run's landmarks so far. Only Paxos has any: the acceptances that first make a value chosen.
+    /// Returns the run's landmarks so far, such as the acceptance that makes a value chosen.
     pub fn landmarks(&self, run: &RunSpec, engine: &Engine) -> Vec<Landmark> {
         let find = self.properties.iter().find_map(|it| it.landmarks);
         find.map(|find| find(&Evidence::new(engine, run, false))).unwrap_or_default()
@@ -111,8 +110,7 @@ impl Protocol {
 
     /// Returns the server that leads the highest term, if the protocol elects leaders and one is up.
     pub fn leader(&self, engine: &Engine) -> Option<NodeId> {
-        let is_current = |server: &Server| !checks::is_deposed(engine, server.term());
-        leaders(engine).first().copied().filter(|node| engine.program(*node).is_some_and(is_current))
+        checks::sitting_leader(engine)
     }
 
     /// Returns the first text that applies, among those whose event follows the most actions. What the user's
@@ -124,7 +122,7 @@ impl Protocol {
         property: Option<&Property>,
     ) -> Option<(EventId, String)> {
         let mut found = Vec::new();
-        for news in lines.iter().filter(|news| news.property == property.map(|it| it.id)) {
+        for news in lines.iter().filter(|news| news.property.as_ref() == property.map(|it| &it.id)) {
             let event = match (&news.event, property.map(|it| it.verdict)) {
                 (Some(pick), _) => pick.find(run.trace()),
                 (None, Some(Verdict::Broken(event))) => event,
@@ -157,8 +155,8 @@ impl Protocol {
                 _ if values.iter().any(|it| it.0 == key) => continue,
                 "node" => name(trace.node(event)),
                 "n" => trace.label_number(event)?.to_string(),
-                "leader" => name(*leaders(run.engine).first()?),
-                "deposed" => name(*leaders(run.engine).get(1)?),
+                "leader" => name(*checks::leaders(run.engine).first()?),
+                "deposed" => name(*checks::leaders(run.engine).get(1)?),
                 "names" => checks::names(run, &property.filter(|it| !it.nodes.is_empty())?.nodes),
                 "stopped" => checks::absence::stopped(run, &property?.nodes)?,
                 "detail" => property?.detail.clone(),
@@ -169,18 +167,6 @@ impl Protocol {
         let values = Vec::from_iter(values.iter().map(|(key, value)| (*key, value.as_str())));
         Some(fill(translate(text), &values))
     }
-}
-
-/// Returns the Raft servers that believe that they lead, highest term first.
-fn leaders(engine: &Engine) -> Vec<NodeId> {
-    let mut leaders = Vec::new();
-    for node in NodeId::first(engine.setup().nodes.len()) {
-        if let Some(server) = engine.program::<Server>(node).filter(|it| it.role() == Role::Leader) {
-            leaders.push((server.term(), node));
-        }
-    }
-    leaders.sort_unstable();
-    leaders.into_iter().rev().map(|(_, node)| node).collect()
 }
 
 /// Counts the user's actions that precede the turn of `event`.

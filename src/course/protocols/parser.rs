@@ -30,6 +30,9 @@ const OPTIONAL_KEYS: &[&str] = &[
     "label once",
     "setting",
     "lesson dials",
+    "locked in tasks",
+    "endless",
+    "cluster screen",
     "command",
     "more cards",
     "news",
@@ -49,26 +52,24 @@ const MAX_PROPERTIES: usize = 3;
 const MAX_SETTINGS: usize = 4;
 
 /// Parses the entry `id` of a text in the format of `protocol.txt`. `program` is a sandbox program to run
-/// instead of the entry's scene. This leaks the text, and is meant for tests.
+/// instead of the entry's scene.
 ///
 /// # Errors
 /// Fails if the entry is missing or invalid. The message gives the line.
-pub fn parse(file: &str, id: &str, program: Option<&str>) -> Result<Arc<Protocol>, String> {
-    let entry = headings::entry(file.to_owned().leak(), id)
+pub fn parse(file: &'static str, id: &str, program: Option<&str>) -> Result<Arc<Protocol>, String> {
+    let entry = headings::entry(file, id)
         .ok_or_else(|| format!("there is no protocol {id:?}; begin its entry with `[{id}]`"))?;
-    protocol(Box::leak(Box::new(entry.heading())), &entry, program).map(Arc::new)
+    protocol(entry.heading(), &entry, program).map(Arc::new)
 }
+
+const FILE_NAME: &str = "protocol.txt, ";
 
 /// Prefixes an error message with its place in the protocol file.
-pub(super) fn located(line: usize, why: &str) -> String {
-    format!("protocol.txt, line {line}: {why}")
+fn located(line: usize, why: &str) -> String {
+    format!("{FILE_NAME}line {line}: {why}")
 }
 
-pub(super) fn protocol(
-    heading: &'static Heading,
-    entry: &Entry,
-    program: Option<&str>,
-) -> Result<Protocol, String> {
+pub(super) fn protocol(heading: Heading, entry: &Entry, program: Option<&str>) -> Result<Protocol, String> {
     let error = |line: Option<usize>, why: &str| located(line.unwrap_or(1), why);
     if let Some(key) = REQUIRED_KEYS.iter().find(|key| entry.value(key).is_empty()) {
         return Err(error(None, &format!("the protocol has no {key}; add a `{key}:` line")));
@@ -90,23 +91,7 @@ pub(super) fn protocol(
     let Until::Time(earliest_end) = run.until else {
         return Err(error(None, "a protocol's `until` is a time; write `until: 2 s`"));
     };
-    let mut protocol = Protocol {
-        heading,
-        run,
-        settings: Vec::new(),
-        lesson_dials: Vec::new(),
-        lanes: Lanes::default(),
-        aim: Aim::default(),
-        ending: Ending::Settles(settling(entry, earliest_end)?),
-        labelled_once: Vec::new(),
-        background: Vec::new(),
-        properties: Vec::new(),
-        commands: Vec::new(),
-        composing: Composing::default(),
-        news: Vec::new(),
-        placeholders: Vec::new(),
-        scenarios: Vec::new(),
-    };
+    let mut protocol = Protocol::new(heading, run, Ending::Settles(settling(entry, earliest_end)?));
     let reader = Reader::new(&protocol.run.spec);
     for &line in &entry.lines {
         read_line(&mut protocol, entry, &reader, line).map_err(|why| located(line.0, &why))?;
@@ -162,17 +147,18 @@ fn read_line(protocol: &mut Protocol, entry: &Entry, reader: &Reader, line: Line
         }
         "saved" => {
             let property = protocol.properties.last_mut().ok_or(NO_PROPERTY)?;
-            property.saved.push(News::read(reader, run, Some(property.id), &fields)?);
+            property.saved.push(News::read(reader, run, Some(property.id.clone()), &fields)?);
         }
         "headline" => {
-            let property = protocol.properties.last().ok_or(NO_PROPERTY)?.id;
+            let property = protocol.properties.last().ok_or(NO_PROPERTY)?.id.clone();
             protocol.news.push(News::read(reader, run, Some(property), &fields)?);
         }
         "news" => protocol.news.push(News::read(reader, run, None, &fields)?),
         "value" => protocol.placeholders.push(Placeholder::read(reader, value)?),
         "scenario" => {
-            let sets = entry.lines.iter().copied().filter(|line| line.1 == "set").collect();
-            protocol.scenarios.push(ScenarioSpec::new(&fields, sets)?);
+            let mut scenario = ScenarioSpec::read(value, FILE_NAME)?;
+            entry.lines.iter().filter(|line| line.1 == "set").for_each(|&line| scenario.push(line));
+            protocol.scenarios.push(scenario);
         }
         "do" | "step" | "row" | "expect" => protocol.scenarios.last_mut().ok_or(NO_SCENARIO)?.push(line),
         "more cards" => {
@@ -189,6 +175,12 @@ fn read_line(protocol: &mut Protocol, entry: &Entry, reader: &Reader, line: Line
                 protocol.lesson_dials.push(name);
             }
         }
+        "locked in tasks" => {
+            run.find_dial(value).map_err(|bad| bad.0)?;
+            protocol.locked_settings.push(value);
+        }
+        "endless" => protocol.is_endless = true,
+        "cluster screen" => protocol.has_cluster_screen = true,
         "controls" => return Err("write a `setting:` line for each control".to_owned()),
         "setting" if protocol.settings.len() == MAX_SETTINGS => {
             return Err(format!("a protocol shows at most {MAX_SETTINGS} settings; remove one"));

@@ -1,25 +1,25 @@
 //! Evaluates a protocol's properties at one moment of a run.
 
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::Engine;
+use lightcone_engine::sim::{Engine, Word};
 use lightcone_words::{fill, say, translate};
 
-use super::Protocol;
 use super::checks::{self, Check, FindLandmarks, PropertyState};
 use super::conditions::{self, Condition};
 use super::ending::Ending;
 use super::news::News;
+use super::{Protocol, translated};
 use crate::scenes::{Claim, Evidence, RunSpec, Scene, Verdict};
 
 /// A property and its verdict at one moment. Its texts are translated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Property {
     /// The ID of the check or claim that decides the property.
-    pub id: &'static str,
+    pub id: Word,
     /// The standard term, such as "Agreement".
-    pub name: &'static str,
+    pub name: Word,
     /// The property as a sentence.
-    pub says: &'static str,
+    pub says: Word,
     /// The verdict. A safety property holds until it is violated, and a missed deadline is `Broken(None)`.
     pub verdict: Verdict,
     /// Whether the verdict is `Broken` only because a deadline was missed. That is not a violation, since no
@@ -27,7 +27,7 @@ pub struct Property {
     pub is_blocked: bool,
     /// The name of the property that a defence has preserved although this one is violated, if any. The
     /// violation is then harmless.
-    pub preserved: Option<&'static str>,
+    pub preserved: Option<Word>,
     /// A clause without a full stop, such as "Lyra is still waiting". Empty if the property holds.
     pub detail: String,
     /// The nodes that `detail` is about.
@@ -51,13 +51,15 @@ impl Property {
     }
 }
 
-/// A `property` line of the protocol file.
+/// A property, and the way to decide it.
 #[derive(Debug)]
 pub(super) struct PropertySpec {
-    pub(super) id: &'static str,
-    name: &'static str,
-    says: &'static str,
+    pub(super) id: Word,
+    name: Word,
+    says: Word,
     source: Source,
+    /// Whether the property goes without saying, and is therefore listed only once it is violated.
+    pub(super) is_implicit: bool,
     /// The labels of the messages whose loss can violate the property.
     pub(super) needs: Vec<&'static str>,
     /// A sentence about the assumption behind the property.
@@ -72,24 +74,35 @@ pub(super) struct PropertySpec {
 }
 
 #[derive(Debug)]
-enum Source {
+pub(super) enum Source {
     Check(Check),
+    /// The property with this index in the run's own text.
+    Written(usize, &'static Written),
     /// A claim of the scene, and the clause that describes its failure.
     Claim(&'static Claim, &'static str),
+}
+
+/// The functions that decide one kind of [`Source::Written`].
+#[derive(Debug)]
+pub(super) struct Written {
+    pub check: fn(&Evidence<'_>, usize) -> PropertyState,
+    /// A quicker test of [`PropertyState::is_open`], or `None` if the property is never open.
+    pub is_open: Option<fn(&Evidence<'_>, usize) -> bool>,
 }
 
 impl PropertySpec {
     /// Creates a property that has the ID and sentence of `claim`, and is decided by `check`.
     pub(super) fn new(claim: &Claim, name: &'static str, check: Check) -> Self {
-        Self::with_source([claim.id, name, claim.says], Source::Check(check))
+        Self::with_source([claim.id, name, claim.says].map(Word::new), Source::Check(check))
     }
 
-    fn with_source([id, name, says]: [&'static str; 3], source: Source) -> Self {
+    pub(super) fn with_source([id, name, says]: [Word; 3], source: Source) -> Self {
         Self {
             id,
             name,
             says,
             source,
+            is_implicit: false,
             needs: Vec::new(),
             note: None,
             note_conditions: Vec::new(),
@@ -113,8 +126,8 @@ impl PropertySpec {
                 checks::listed(checks::PROPERTIES),
             )
         })?;
-        let landmarks = checks::find(&[checks::LANDMARKS], fields[0]);
-        Ok(Self { landmarks, ..Self::with_source([fields[0], fields[1], fields[2]], source) })
+        let landmarks = checks::find(checks::LANDMARKS, fields[0]);
+        Ok(Self { landmarks, ..Self::with_source([fields[0], fields[1], fields[2]].map(Word::new), source) })
     }
 
     pub(super) fn outcome(&self, run: &Evidence<'_>) -> PropertyState {
@@ -123,7 +136,21 @@ impl PropertySpec {
                 PropertyState::Unknown(say!("property.wrong-program", node = run.trace().shown_name(wrong.0)))
             }),
             Source::Claim(claim, failure) => claim_outcome(claim, translate(failure), run),
+            Source::Written(index, kind) => (kind.check)(run, index),
         }
+    }
+
+    /// Returns whether the run has to continue for the property to be decided.
+    pub(super) fn is_open(&self, run: &Evidence<'_>) -> bool {
+        match self.source {
+            Source::Written(index, kind) => kind.is_open.is_some_and(|is_open| is_open(run, index)),
+            Source::Check(_) | Source::Claim(..) => self.outcome(run).is_open(),
+        }
+    }
+
+    /// Returns whether [`Self::is_open`] can ever be true.
+    pub(super) const fn can_be_open(&self) -> bool {
+        !matches!(self.source, Source::Written(_, Written { is_open: None, .. }))
     }
 }
 
@@ -149,8 +176,13 @@ fn claim_outcome(claim: &Claim, failure: &str, run: &Evidence<'_>) -> PropertySt
 
 impl Protocol {
     /// Returns the English name and the ID of each property.
-    pub fn property_names(&self) -> Vec<(&'static str, &'static str)> {
-        self.properties.iter().map(|spec| (spec.name, spec.id)).collect()
+    pub fn property_names(&self) -> Vec<(&Word, &Word)> {
+        self.properties.iter().map(|spec| (&spec.name, &spec.id)).collect()
+    }
+
+    /// Returns the translated name of the property `id`, or else `id` itself.
+    pub fn property_name<'a>(&'a self, id: &'a str) -> &'a str {
+        self.properties.iter().find(|it| it.id == id).map_or(id, |it| translate(&it.name))
     }
 
     /// Returns whether the property `other` describes the harm that a violation of the property `id` can do.
@@ -173,6 +205,15 @@ impl Protocol {
     /// Evaluates the properties in the engine's current state. `is_over` says whether the moment on screen is
     /// at or after [`Self::end`]. A pending property then fails, but only if the run has reached its deadline.
     pub fn properties(&self, run: &RunSpec, engine: &Engine, is_over: bool) -> Vec<Property> {
+        let mut all = self.all_properties(run, engine, is_over);
+        all.retain(|it| {
+            it.is_violated() || self.properties.iter().all(|spec| !spec.is_implicit || spec.id != it.id)
+        });
+        all
+    }
+
+    /// Like [`Self::properties`], but with those that go without saying even while they hold.
+    pub fn all_properties(&self, run: &RunSpec, engine: &Engine, is_over: bool) -> Vec<Property> {
         let evidence = Evidence::new(engine, run, is_over && matches!(self.ending, Ending::RunsOut(_)));
         let states = Vec::from_iter(self.properties.iter().map(|spec| spec.outcome(&evidence)));
         let is_waiting = is_over && engine.halt().is_none() && states.iter().any(PropertyState::is_open);
@@ -199,9 +240,9 @@ impl Protocol {
                 PropertyState::Violated(event, detail, nodes) => (Verdict::Broken(event), detail, nodes),
             };
             Property {
-                id: spec.id,
-                name: translate(spec.name),
-                says: translate(spec.says),
+                id: spec.id.clone(),
+                name: translated(&spec.name),
+                says: translated(&spec.says),
                 verdict,
                 is_blocked,
                 preserved: None,
@@ -215,7 +256,7 @@ impl Protocol {
                 let mut defended =
                     spec.harmless_if.iter().filter(|(_, all)| conditions::test(all, &evidence).is_some());
                 let holding = |id: &str| all.iter().find(|it| it.id == id && it.verdict == Verdict::Holds);
-                all[index].preserved = defended.find_map(|(id, _)| holding(id)).map(|it| it.name);
+                all[index].preserved = defended.find_map(|(id, _)| holding(id)).map(|it| it.name.clone());
             }
         }
         all

@@ -42,6 +42,11 @@ pub fn with_current_names(source: &str) -> String {
     if find(EARLIER, &renamed).is_some() { renamed } else { source.to_owned() }
 }
 
+/// Returns whether older work gets the dial `name` when it is read, although its task does not set it.
+pub(super) fn is_added_when_read(name: &str) -> bool {
+    name == "protocol.late-yes"
+}
+
 /// Returns whether `source` is a program that a compiled scene reproduces.
 pub fn is_compiled(source: &str) -> bool {
     find(COMPILED, source).is_some()

@@ -1,8 +1,12 @@
-//! The pseudocode of the classic protocols, and its connection to the branches that their programs record.
+//! The [`Rulebook`] of a protocol. For the classic protocols, it connects pseudocode to the branches that their
+//! programs record.
 //!
-//! Each protocol has a `rules.txt` in its folder, whose format `docs/development/protocol.md` describes.
+//! Each of those has a `rules.txt` in its folder, whose format `docs/development/protocol.md` describes.
 
+mod book;
 mod choices;
+mod code;
+mod compiled;
 mod condition;
 mod loaded;
 mod marks;
@@ -14,11 +18,17 @@ mod safeguard;
 mod state;
 mod values;
 
+use std::sync::{Arc, OnceLock};
+
 use lightcone_engine::sim::Settings;
 
+pub use self::book::{Choice, Explanation, Listing, Replay, Rulebook, StateChange};
+pub use self::code::{CodeLine, Piece, TracedLine};
 pub use self::condition::Condition;
-pub use self::loaded::{of, provide, reviewed};
-pub use self::marks::{Mark, Piece};
+pub(super) use self::loaded::NOT_LOADED;
+pub use self::loaded::{of, provide};
+pub use self::marks::Mark;
+pub(super) use self::marks::tidy_test;
 pub use self::parser::parse;
 pub use self::path::{Outcome, Path, ShownLine};
 pub use self::reviewed::{ReviewedRun, SCENARIO_PREFIX};
@@ -81,6 +91,8 @@ pub struct Line {
     pub marks: Vec<Mark>,
     /// The line with each non-empty subset of `marks` struck out, at the index that is the subset's bit mask minus 1.
     struck_forms: Vec<Self>,
+    /// The result of [`Self::pieces`], once the line has been shown.
+    pieces: OnceLock<Arc<[Piece]>>,
     /// The ID that the program records here, if any.
     pub id: Option<&'static str>,
     /// The test of an `if` or `elif`.

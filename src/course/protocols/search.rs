@@ -1,29 +1,36 @@
 //! Searches for a small run of a protocol that violates or blocks a property.
 //!
 //! The search adds the Lab's own actions to the user's settings, start and commands. It tries each single fault, and
-//! then two random runs for each aimed one. Every attempt depends only on the seed and on its number, so the result does
-//! not depend on how many threads make the attempts.
+//! then two random runs for each aimed one. If the protocol lists the faults that it survives, the search keeps to them,
+//! and most runs are a `storm`. Every attempt depends only on the seed and on its number, so the result does not
+//! depend on how many threads make the attempts.
 
 mod attempts;
 mod budget;
+mod coverage;
 mod judge;
 mod own_run;
 mod plan;
 mod player;
 mod shrinking;
+mod storm;
+mod trial;
 
 use std::sync::Arc;
 
 use lightcone_engine::base::Seed;
-use lightcone_engine::sim::Act;
+use lightcone_engine::sim::{Act, Word};
+use lightcone_pseudocode::Bits;
 
 use self::attempts::Attempts;
 pub use self::budget::fitted_budget;
+pub use self::coverage::Coverage;
 use self::judge::{Failing, Judge};
 use self::own_run::OwnRun;
 pub use self::own_run::Stall;
 use self::plan::fault_count;
 use self::shrinking::Shrinking;
+pub use self::trial::{Finding, Trial};
 use super::Protocol;
 use super::rules::Safeguard;
 use super::task::{FaultKind, ProtocolTask};
@@ -40,16 +47,18 @@ pub struct Question {
     /// The user's run. The search keeps its settings, commands and timeouts, and leaves out its other actions.
     pub run: RunSpec,
     /// The ID of the property to break, or `None` for any.
-    pub property: Option<&'static str>,
+    pub property: Option<Word>,
+    /// Whether a run that only blocks a property does not count.
+    pub needs_violation: bool,
     /// The seed of the random runs.
     pub seed: Seed,
     /// The greatest number of attempts. Shrinking takes a few hundred runs more.
     pub budget: u64,
     /// The safeguards that `run` lacks, and on which a failure may be blamed.
-    pub struck: Vec<&'static Safeguard>,
+    pub struck: Vec<Safeguard>,
     /// Returns a run with these safeguards restored, and its actions carried over as the Lab does. Returns `None`
     /// unless it suffers the same faults.
-    pub restore: fn(&Protocol, &RunSpec, &[&Safeguard]) -> Option<RunSpec>,
+    pub restore: fn(&Protocol, &RunSpec, &[Safeguard]) -> Option<RunSpec>,
     /// A task whose rules and goal a failure must meet. The search then goes on until it beats the task's target.
     pub task: Option<Arc<ProtocolTask>>,
 }
@@ -74,7 +83,7 @@ pub struct Failure {
     /// The run, which the Lab can open like any other.
     pub run: RunSpec,
     /// The ID of the property that is violated or blocked.
-    pub property: &'static str,
+    pub property: Word,
     /// Whether the property is blocked, and not violated.
     pub is_blocked: bool,
     /// The number of faults, without repairs and commands.
@@ -128,7 +137,9 @@ pub enum Goal {
 pub struct Attempt {
     failing: Option<Failing>,
     /// The properties that did not hold, whether or not that counts as a failure.
-    unmet: Vec<&'static str>,
+    unmet: Vec<Word>,
+    /// What the run has reached of its algorithm, if it has one.
+    reached: Bits,
     is_overruled: bool,
     is_stalled: bool,
     is_harmless: bool,
@@ -160,7 +171,8 @@ pub struct Search {
     limit: u64,
     tried: Tried,
     /// The properties that did not hold in some run with at most one action.
-    unmet_in_singles: Vec<&'static str>,
+    unmet_in_singles: Vec<Word>,
+    reached: Bits,
     shrinking: Option<Shrinking>,
     best: Option<Failing>,
     /// How the user's own run fails, which is the result unless an attempt fails too.
@@ -178,6 +190,7 @@ impl Search {
             limit: question.budget,
             tried: Tried { own_stall, ..Tried::default() },
             unmet_in_singles: Vec::new(),
+            reached: Bits::default(),
             shrinking: None,
             best: None,
         }
@@ -203,6 +216,11 @@ impl Search {
         self.tried
     }
 
+    /// Returns what the attempts so far have left untested, if the protocol is an algorithm.
+    pub fn coverage(&self) -> Option<Coverage> {
+        Coverage::of(&self.question().run, &self.reached)
+    }
+
     /// Returns what the search is still looking for.
     pub fn goal(&self) -> Goal {
         match self.found() {
@@ -220,6 +238,11 @@ impl Search {
     /// Returns whether the search has ended.
     pub const fn is_over(&self) -> bool {
         self.shrinking.is_none() && self.attempts() >= self.limit
+    }
+
+    /// Returns whether the search has ended, or has shrunk a first failure.
+    pub const fn has_result(&self) -> bool {
+        self.is_over() || self.best.is_some() && self.shrinking.is_none()
     }
 
     /// Returns whether the search is shrinking a failure, and so takes no attempts.
@@ -244,6 +267,7 @@ impl Search {
     /// Takes the result of the next attempt, which another thread may have made.
     pub fn take(&mut self, attempt: Attempt) {
         let singles = self.worker.attempts.single_count();
+        self.reached.merge(&attempt.reached);
         if self.tried.single < singles {
             self.tried.single += 1;
             self.unmet_in_singles.extend(attempt.unmet);
@@ -274,6 +298,10 @@ impl Search {
             let (question, faults) = (self.question(), fault_count(&failing.plan));
             let more = match &question.task {
                 Some(task) if faults >= task.target => question.budget,
+                // An algorithm's failure often needs many small faults, so a smaller one is worth less of a wait.
+                None if faults > 2 && question.protocol.aim.model.is_some() => {
+                    self.attempts().min(question.budget / SMALLER_SHARE)
+                }
                 None if faults > 2 => question.budget / SMALLER_SHARE,
                 // Single faults come first, so fewer than two are unlikely.
                 _ => 0,
@@ -298,11 +326,11 @@ impl Search {
         let restored = judge.restored_properties(&run).unwrap_or_default();
         Some(Failure {
             run,
-            property: best.property,
+            property: best.property.clone(),
             is_blocked: best.is_blocked,
             faults,
             is_own,
-            has_added_action: !best.plan.is_empty(),
+            has_added_action: best.plan.iter().any(|it| !matches!(it.1, plan::What::Seed(_))),
             survives_singles: self.tried.has_all_singles && !self.unmet_in_singles.contains(&best.property),
             is_due_to_struck_rule: best.is_due_to_struck_rule,
             fails_when_restored: restored.iter().any(|it| it.id == best.property && judge::is_broken(it)),

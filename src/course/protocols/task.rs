@@ -8,10 +8,10 @@ mod given;
 
 use std::sync::Arc;
 
-use lightcone_engine::sim::{Act, Ended};
-use lightcone_words::translate;
+use lightcone_engine::sim::{Act, Ended, Word};
 
 pub use self::faults::{Breach, Faults, MAX_ACTIONS, Role};
+use super::properties::PropertySpec;
 use super::{Outcome, Property, Protocol};
 use crate::lesson::Fact;
 use crate::scenes::{Evidence, RunSpec, Verdict};
@@ -24,7 +24,7 @@ pub struct ProtocolTask {
     /// The run that the learner is given. Its actions are locked, and do not count as faults.
     pub start: RunSpec,
     /// The ID of the property.
-    pub property: &'static str,
+    pub property: Word,
     /// The verdict to achieve for the property.
     pub objective: Objective,
     /// Further assertions that must hold at the end of the run.
@@ -133,8 +133,8 @@ pub enum GoalState {
     Incomplete(usize),
     /// The simulation stopped before the protocol had had its time.
     CutShort,
-    /// The property is restored, but another one now fails. This is its translated name.
-    Harmed(&'static str),
+    /// The property is restored, but another one now fails. This is its index in [`Protocol::property_names`].
+    Harmed(usize),
     /// The property fails, but it also does with the struck safeguards restored.
     NotDueToStrike,
     /// The learner's commands meet the goal, but the task asks for a fault or a setting.
@@ -146,13 +146,13 @@ impl ProtocolTask {
     pub fn new(
         protocol: Arc<Protocol>,
         start: RunSpec,
-        property: &'static str,
+        property: impl Into<Word>,
         objective: Objective,
     ) -> Self {
         Self {
             protocol,
             start,
-            property,
+            property: property.into(),
             objective,
             facts: Vec::new(),
             kinds: FaultKind::ALL.to_vec(),
@@ -167,9 +167,8 @@ impl ProtocolTask {
     }
 
     /// Returns the translated name of the property.
-    pub fn property_name(&self) -> &'static str {
-        let names = self.protocol.property_names();
-        names.into_iter().find(|it| it.1 == self.property).map_or(self.property, |it| translate(it.0))
+    pub fn property_name(&self) -> &str {
+        self.protocol.property_name(&self.property)
     }
 
     /// Counts the faults of `run`, and checks that it changes nothing else that the task locks. This simulates
@@ -217,11 +216,13 @@ impl ProtocolTask {
         }
         if self.objective == Objective::Restore {
             let before = self.protocol.outcome(&self.start).properties;
-            let is_new = |(now, before): &(&Property, Property)| {
-                matches!(now.verdict, Verdict::Broken(_)) && before.verdict == Verdict::Holds
+            let is_new = |now: &Property| {
+                matches!(now.verdict, Verdict::Broken(_))
+                    && before.iter().all(|it| it.id != now.id || it.verdict == Verdict::Holds)
             };
-            if let Some((harmed, _)) = properties.iter().zip(before).find(is_new) {
-                return GoalState::Harmed(harmed.name);
+            let is_harmed = |spec: &PropertySpec| properties.iter().any(|it| it.id == spec.id && is_new(it));
+            if let Some(harmed) = self.protocol.properties.iter().position(is_harmed) {
+                return GoalState::Harmed(harmed);
             }
         }
         GoalState::Met

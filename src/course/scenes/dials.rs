@@ -7,6 +7,7 @@ use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{Dial, Settings};
 
 use super::Scene;
+use super::algorithm::Text;
 use super::drawing::Plan;
 use super::sandbox::Source;
 
@@ -70,6 +71,7 @@ pub struct Dials<'a> {
     pub(super) settings: &'a Settings,
     pub(super) program: Option<&'a Arc<Source>>,
     pub(super) drawing: Option<&'a Arc<Plan>>,
+    pub(super) algorithm: Option<&'a dyn Text>,
 }
 
 impl Dials<'_> {

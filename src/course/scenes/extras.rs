@@ -69,7 +69,9 @@ pub struct Entry {
     pub(crate) most: fn(Dials<'_>, &lightcone_engine::sim::Dial) -> i64,
     /// One of the scene's dials whose choices, except the first, each strike out the safeguard with that ID.
     pub(crate) strikes: Option<&'static super::DialOf<&'static str>>,
-    /// Installs a learner's program or drawing in a run. `None` if the scene takes neither.
+    /// The disks that the user can edit before a run.
+    pub(crate) disks: Option<&'static super::given_disks::Disks>,
+    /// Installs a learner's program, drawing or algorithm in a run. `None` if the scene takes none.
     pub(crate) with_program: Option<WithProgram>,
     /// Starts an incremental measurement for the plots that aggregate many runs.
     pub(crate) measured: Option<fn() -> Box<dyn Measured>>,
@@ -99,6 +101,7 @@ impl Entry {
             overridden: |_| None,
             most: |_, dial| dial.most,
             strikes: None,
+            disks: None,
             with_program: None,
             measured: None,
         }

@@ -43,15 +43,16 @@ pub static CITY: Dial = Dial::choice(
     &[NONE, choice("Rome", "Rome"), choice("Oslo", "Oslo")],
     "none",
 );
-static VERSION: Dial = number("version", say!("disk.version"), 999_999);
-static VALUE: Dial = number("value", say!("disk.value"), 99);
+/// The version of a replica's copy.
+pub(super) static VERSION: Dial = number("version", say!("disk.version"), 999_999);
+/// The value of that copy.
+pub(super) static VALUE: Dial = number("value", say!("disk.value"), 99);
 
 const NONE: DialChoice = choice("none", say!("disk.none"));
 
 /// The editable disks of one scene.
 #[derive(Debug)]
 pub struct Disks {
-    scene: &'static str,
     /// The IDs of the nodes that have such a disk. A run may lack some of them.
     pub nodes: &'static [&'static str],
     /// The full name of the dial that sets how many of those nodes a run has.
@@ -59,27 +60,6 @@ pub struct Disks {
     /// The fields of each disk.
     pub fields: &'static [&'static Dial],
 }
-
-static ALL: [Disks; 3] = [
-    Disks {
-        scene: "raft",
-        nodes: &["S1", "S2", "S3", "S4", "S5"],
-        count: "raft.nodes",
-        fields: &[&LOG, &TERM, &VOTE],
-    },
-    Disks {
-        scene: "paxos",
-        nodes: &["Vega", "Lyra", "Orion", "Draco", "Hydra"],
-        count: "paxos.acceptors",
-        fields: &[&PROMISED, &ACCEPTED, &CITY],
-    },
-    Disks {
-        scene: "two-questions",
-        nodes: &["M1", "M2", "M3", "M4", "M5"],
-        count: "two-questions.replicas",
-        fields: &[&VERSION, &VALUE],
-    },
-];
 
 const fn number(id: &'static str, title: &'static str, most: i64) -> Dial {
     Dial::number(id, title, "", Unit::Count, (0, most), 0)
@@ -91,7 +71,7 @@ const fn choice(id: &'static str, title: &'static str) -> DialChoice {
 
 /// Returns the editable disks of the scene with the ID `scene`, if it has any.
 pub fn of_scene(scene: &str) -> Option<&'static Disks> {
-    ALL.iter().find(|disks| disks.scene == scene)
+    super::entry(scene)?.disks
 }
 
 /// Returns the full name of the dial for `field` on the disk of the node with the ID `node`.

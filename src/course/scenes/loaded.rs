@@ -8,7 +8,7 @@ use super::catalogue::{
     answer_first, audit, crossed_letters, failover, ghost, in_doubt, raft, switches, thruster, two_questions,
 };
 use super::extras::Entry;
-use super::{CATALOGUE, UNLISTED, classic, debris, drawing, sandbox, shop};
+use super::{CATALOGUE, UNLISTED, algorithm, classic, debris, drawing, sandbox, shop};
 
 /// The scenes that the playground needs.
 static OF_PLAYGROUND: &[&Entry] = &[&shop::ENTRY];
@@ -21,6 +21,7 @@ static OF_PUZZLES: &[&Entry] = &[&sandbox::WITHOUT_NARRATION, &crossed_letters::
 pub static OF_GALLERY: &[&Entry] = &[
     &crossed_letters::ENTRY,
     &drawing::ENTRY,
+    &algorithm::ENTRY,
     &debris::ENTRY,
     &switches::ENTRY,
     &thruster::ENTRY,

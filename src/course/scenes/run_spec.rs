@@ -9,6 +9,7 @@ use lightcone_engine::sim::{Act, BadSetting, Dial, Engine, FaultSetting, ScriptS
 use lightcone_faults as faults;
 use lightcone_words::say;
 
+use super::algorithm::{self, Text};
 use super::drawing::Plan;
 use super::notes::NotedRun;
 use super::sandbox::workload::workload_plan;
@@ -31,6 +32,8 @@ pub struct RunSpec {
     pub(super) program: Option<Arc<Source>>,
     /// The user's drawing, if the scene runs one.
     pub(super) drawing: Option<Arc<Plan>>,
+    /// The algorithm in pseudocode, if the scene runs one.
+    pub(super) algorithm: Option<Arc<dyn Text>>,
     /// The notes that were last set, which may belong to earlier inputs.
     pub(super) noted: Option<Arc<NotedRun>>,
 }
@@ -45,6 +48,7 @@ impl RunSpec {
             tape: Tape::default(),
             program: None,
             drawing: None,
+            algorithm: None,
             noted: None,
         }
     }
@@ -52,7 +56,12 @@ impl RunSpec {
     /// Returns a run of the same scene and program, with the default seed and settings and no interventions.
     #[must_use]
     pub fn anew(&self) -> Self {
-        Self { program: self.program.clone(), drawing: self.drawing.clone(), ..Self::of(self.scene) }
+        Self {
+            program: self.program.clone(),
+            drawing: self.drawing.clone(),
+            algorithm: self.algorithm.clone(),
+            ..Self::of(self.scene)
+        }
     }
 
     /// Returns the overrides of the scene's default settings.
@@ -85,6 +94,7 @@ impl RunSpec {
             settings: &self.settings,
             program: self.program.as_ref(),
             drawing: self.drawing.as_ref(),
+            algorithm: self.algorithm.as_deref(),
         }
     }
 
@@ -198,6 +208,10 @@ impl RunSpec {
         }
         if given_disks::node_of(name).is_some() {
             return given_disks::find(self.scene.id, name);
+        }
+        if owner == struck::OWNER && self.scene.id == algorithm::ID {
+            let unknown = || BadSetting(say!("refused.no-strike", name = format_args!("{name:?}")));
+            return algorithm::find_strike(name).ok_or_else(unknown);
         }
         if owner == struck::OWNER {
             return Ok((owner, (struck::FIND.get().map_err(|_| unknown())?.dial)(self.scene.id, id)?));

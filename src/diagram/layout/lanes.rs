@@ -57,10 +57,10 @@ pub(super) fn lane_name(name: &str, others: &[String], view: &View, gap: f64) ->
 
 /// Returns the role to write below the name of `node`'s lane. It is empty if there is no space, or if the name
 /// already says it, as `Replica 1` does.
-pub(super) fn lane_role(node: NodeId, view: &View, staging: &Staging<'_>, frame: &Frame) -> &'static str {
+pub(super) fn lane_role<'s>(node: NodeId, view: &View, staging: &'s Staging<'_>, frame: &Frame) -> &'s str {
     let has_room = view.shows_roles && !frame.is_vertical && frame.gap >= MIN_ROLE_GAP;
     match staging.cards.get(node.index()) {
-        Some(card) if has_room && !card.name.to_lowercase().starts_with(card.job) => card.job,
+        Some(card) if has_room && !card.name.to_lowercase().starts_with(&card.job) => card.job.as_str(),
         _ => "",
     }
 }
@@ -134,7 +134,7 @@ impl PictureBuilder<'_> {
             let text = lane_name(whole, trace.names(), self.view, frame.gap);
             let (from, to) =
                 (frame.left, if self.card_size.is_some() { self.cards_begin } else { frame.right });
-            let role = lane_role(node, self.view, self.staging, &frame);
+            let role = lane_role(node, self.view, self.staging, &frame).to_owned();
             if !frame.is_vertical {
                 let height = if role.is_empty() { 13.0 } else { 13.0 + ROLE_OFFSET };
                 let name = Rect::new(0.0, y - 6.0, frame.left - 10.0, height);

@@ -69,7 +69,7 @@ pub struct CardView {
     /// The node's icon.
     pub icon: Icon,
     /// The node's role, such as `ground station`. Empty for an imported log.
-    pub job: &'static str,
+    pub job: String,
     /// The node's current state, such as `leads term 2` or `paused`. If present, it is shown instead of
     /// `job`.
     pub state: Option<String>,
@@ -142,7 +142,7 @@ impl CardView {
             node,
             name,
             icon,
-            job,
+            job: job.to_owned(),
             state,
             status,
             rows,
@@ -158,7 +158,8 @@ impl CardView {
 
     /// Replaces the card's icon with the one called `name`, and clears its role text.
     pub fn set_emblem(&mut self, name: &'static str) {
-        (self.icon, self.emblem, self.job) = (super::emblems::icon(name).unwrap_or(self.icon), name, "");
+        (self.icon, self.emblem, self.job) =
+            (super::emblems::icon(name).unwrap_or(self.icon), name, String::new());
     }
 
     /// Returns the index and entries of the first row that shows a replicated log.
@@ -181,7 +182,7 @@ impl CardView {
 
     /// Describes the card as text, such as `Vega, satellite. burns: 2. speed: +20 m/s.`
     pub fn says(&self) -> String {
-        let head = [self.name.as_str(), self.job, self.state.as_deref().unwrap_or("")];
+        let head = [self.name.as_str(), &self.job, self.state.as_deref().unwrap_or("")];
         let head = head.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ");
         let rows = self.rows.iter().map(|row| {
             let face = row.face.map(|face| format!("{}, ", faces::name(face))).unwrap_or_default();

@@ -128,6 +128,9 @@ impl Parser<'_> {
         while let Some(&(_, operator)) = operators.iter().find(|it| self.eat(it.0)) {
             // A chain of operators is a deep tree too.
             self.deepen()?;
+            if operator == Operator::Range && self.is_at("]") {
+                return Err(self.unexpected("the range's end", "write `list[2..size(list)]`"));
+            }
             let right = self.arithmetic(level + 1)?;
             left = self.finish(first, ExprKind::Binary(operator, Box::new([left, right])));
         }
@@ -203,6 +206,10 @@ impl Parser<'_> {
                 let kind =
                     if token.text == "(" { self.round()? } else { self.collection(token.text == "{")? };
                 return Ok(self.finish(token.span, kind));
+            }
+            _ if token.text == "if" => {
+                let remedy = "write `a if condition else b`, or `not a or b` for “if a then b”";
+                return Err(self.unexpected("a value", remedy));
             }
             _ => return Err(self.unexpected("a value", "write a name, a number, or a word in quotes")),
         };

@@ -156,6 +156,9 @@ impl Parser<'_> {
             name if first.kind == Kind::Name && is_last && habits::word(name).is_none() => {
                 return Err(self.unknown_start(&KEYWORDS, &format!("to call a procedure, write `{name}()`")));
             }
+            "(" => {
+                return Err(self.unknown_start(&[], "assign several names without brackets: `a, b ← pair`"));
+            }
             _ => {}
         }
         Err(self.unknown_start(&KEYWORDS, "write a statement, such as `name ← value` or `send Name to node`"))

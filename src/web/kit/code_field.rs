@@ -93,6 +93,11 @@ pub(crate) fn plain(field: CodeField, name: &str, on_edit: impl Fn(&str, Option<
     field.build(el("textarea").on("input", edited), name).attr("data-plain", "")
 }
 
+/// Builds an editor for an algorithm in pseudocode, with the given accessible `name`.
+pub(crate) fn pseudocode(field: CodeField, name: &str) -> El {
+    field.build(el("textarea"), name).attr("data-pseudocode", "")
+}
+
 /// Loads the editor's script ahead of its first use.
 pub(crate) fn preload() {
     let _ = editor_element("code-excerpt");

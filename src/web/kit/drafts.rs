@@ -1,11 +1,11 @@
-//! Drafts of the user's programs and figures, saved in browser storage. Only the user deletes a draft.
+//! Drafts of the user's programs, algorithms and figures, saved in browser storage. Only the user deletes a draft.
 //!
 //! Each tab remembers the text in each of its editors and which draft holds it. An edit starts a new draft if
 //! a different text has been opened since the last edit, or if another tab has changed the draft.
 
 use std::rc::Rc;
 
-use lightcone_app::storage_keys::{FIGURE, Family, PROGRAM, TAB_EDITOR};
+use lightcone_app::storage_keys::{self, FIGURE, Family, PROGRAM, TAB_EDITOR};
 use lightcone_engine::base::Sort;
 
 use crate::kit::el::El;
@@ -21,9 +21,16 @@ pub(crate) const SANDBOX: &str = "sandbox";
 /// diagrams (figures).
 pub(crate) const DRAW: &str = "draw";
 
+/// The ID under which drafts are saved for the Lab's editor of pseudocode.
+pub(crate) const ALGORITHM: &str = "algorithm";
+
 /// Returns the storage keys of an editor's drafts.
 fn family(editor_id: &str) -> &'static Family {
-    if editor_id == DRAW { &FIGURE } else { &PROGRAM }
+    match editor_id {
+        DRAW => &FIGURE,
+        ALGORITHM => &storage_keys::ALGORITHM,
+        _ => &PROGRAM,
+    }
 }
 
 /// The saved text of an editor: the source of a user's program or diagram (figure).
@@ -83,8 +90,7 @@ impl Draft {
     }
 }
 
-/// Returns the saved drafts that the given editor can open, newest first: all diagrams for the Draw editor,
-/// and all programs for any other.
+/// Returns the saved drafts that the given editor can open, newest first: all those of its [`family`].
 fn all(editor_id: &str) -> Vec<Draft> {
     let dated = |id: String| Some((format!("{:015}", Draft::of(editor_id, &id)?.at as u64), id));
     let mut ids: Vec<(String, String)> =
@@ -221,7 +227,7 @@ pub(crate) fn adopt(editor_id: &str, at: u64, text: &str) -> bool {
 /// In a SCORM package, the ID of a lesson's editor gets a prefix for the learner's current attempt. Otherwise
 /// code saved in another attempt could solve a lesson step automatically.
 fn scoped_editor_id(editor_id: &str) -> String {
-    if [SANDBOX, DRAW].contains(&editor_id) {
+    if [SANDBOX, DRAW, ALGORITHM].contains(&editor_id) {
         editor_id.to_owned()
     } else {
         crate::kit::scorm::attempt_scope() + editor_id

@@ -215,6 +215,8 @@ pub(super) struct Extras {
     pub review: fn(Page) -> Vec<El>,
     /// Runs the search that the user has asked for, and builds its progress.
     pub search: fn(Page, Request) -> Vec<El>,
+    /// Tries the strikes of an algorithm, and builds the items of its *What if…* menu.
+    pub trials: fn(Page, &El) -> Vec<El>,
     /// Builds the report of the last search.
     pub search_report: fn(Page) -> Vec<El>,
     /// Builds the Lab's *Metrics* view.
@@ -249,6 +251,7 @@ split! { extras:
             task: guided::task::panels,
             review: lab::review::panels,
             search: lab::search::content::progress,
+            trials: lab::search::trials::items,
             search_report: lab::search::content::report,
             measures: lab::measures::measures,
             history: lab::history::history,

@@ -80,6 +80,9 @@ async fn restore(visit: Visit, moment: StartTiming) -> Restored {
     if let Some(text) = found.record.as_ref().and_then(|record| lightcone_app::saved_program(&record.text)) {
         interpreter::admit_with_retries(&text).await;
     }
+    if found.record.as_ref().is_some_and(|record| lightcone_app::has_saved_algorithm(&record.text)) {
+        SplitPoint::Panels.load().await;
+    }
     if needs_every_scene(found.record.as_ref(), is_unvisited).await || scorm::is_package() {
         SplitPoint::Lessons.load().await;
     }

@@ -21,7 +21,7 @@ use lightcone_course::lesson::syllabus::{self, Course, Topic};
 use lightcone_course::lesson::{FIRST_STEP, Outline, id_of};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{HtmlElement, HtmlInputElement};
+use web_sys::HtmlElement;
 
 use crate::kit::el::{El, button, el};
 use crate::kit::replacing::{Replacement, permit};
@@ -286,15 +286,5 @@ fn chooser(page: Page) -> El {
 
 /// Builds a file picker whose files are handled as if they had been dropped on the page.
 fn file_input(page: Page) -> El {
-    let input = el("input").attrs(&[("type", "file"), ("multiple", "")]);
-    let own = input.cast::<HtmlInputElement>();
-    input.on("change", move |_: web_sys::Event| {
-        let Some(own) = &own else { return };
-        let files = own.files().as_ref().map(crate::shell::drops::files).unwrap_or_default();
-        // Clear the input, so that the same file can be chosen again after an edit.
-        own.set_value("");
-        if !files.is_empty() {
-            drops::open(page, files);
-        }
-    })
+    crate::shell::drops::file_input(move |files| drops::open(page, files)).attr("multiple", "")
 }

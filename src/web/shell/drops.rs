@@ -70,3 +70,17 @@ fn folders(data: &DataTransfer) -> Vec<JsValue> {
     let entries = Array::from(&field(data, "items")).to_vec().into_iter().filter_map(entry);
     entries.filter(|entry| field(entry, "isDirectory").is_truthy()).collect()
 }
+
+/// Builds a file input that calls `then` with the chosen files, even if the same ones are chosen twice.
+pub(crate) fn file_input(then: impl Fn(Vec<File>) + 'static) -> crate::kit::el::El {
+    let input = crate::kit::el::el("input").attr("type", "file");
+    let own = input.cast::<web_sys::HtmlInputElement>();
+    input.on("change", move |_: Event| {
+        let Some(input) = &own else { return };
+        let chosen = input.files().as_ref().map(files).unwrap_or_default();
+        input.set_value("");
+        if !chosen.is_empty() {
+            then(chosen);
+        }
+    })
+}

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lightcone_app::lab::rules::{Outcome, Replay, ShownLine};
-use lightcone_course::protocols::rules::{Line, Path, Rules};
+use lightcone_app::lab::rules::{Outcome, Replay, of_event};
+use lightcone_course::protocols::rules::{Line, Path, Rules, ShownLine};
 use lightcone_engine::sim::OVERRULED;
 
 use super::effects::Effects;
@@ -29,16 +29,16 @@ impl Audit {
         self.faults.entry(what).or_insert_with(|| run.to_owned());
     }
 
-    pub(crate) fn check(&mut self, replay: &Replay, run: &str) {
+    pub(crate) fn check(&mut self, rules: &'static Rules, replay: &Replay, run: &str) {
         let (trace, nodes) = (&replay.trace, replay.run.setup().nodes.len());
-        for event in trace.events().filter(|event| replay.explain(*event).is_none()) {
+        for event in trace.events().filter(|event| of_event(replay, *event).is_none()) {
             let (node, kind, label) =
                 (trace.name(trace.node(event)), trace.kind(event), trace.label_word(event));
             self.fault(format!("no rule explains {kind:?} {label:?} at {node}"), run);
         }
-        let mut effects = Effects::of(replay);
+        let mut effects = Effects::of(rules, replay);
         for (index, call) in replay.calls.iter().enumerate() {
-            let Some(role) = replay.rules.role_of(trace.name(call.node)) else {
+            let Some(role) = rules.role_of(trace.name(call.node)) else {
                 if call.node.index() < nodes {
                     self.fault(format!("{} has no role", trace.name(call.node)), run);
                 }

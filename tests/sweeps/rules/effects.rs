@@ -31,7 +31,7 @@ struct Step<'s> {
 }
 
 impl<'r> Effects<'r> {
-    pub(super) fn of(replay: &'r Replay) -> Self {
+    pub(super) fn of(rules: &rules::Rules, replay: &'r Replay) -> Self {
         let (trace, mut messages) = (&replay.trace, BTreeMap::new());
         for call in replay.calls.iter().filter(|call| call.sender.is_some() && !call.events.is_empty()) {
             let event = EventId(call.events.start as u32);
@@ -39,7 +39,7 @@ impl<'r> Effects<'r> {
                 && let Some(message) = trace.message(event)
                 && trace.received_payload(event) == Some(trace.payload(message))
                 && trace.receiver(message) == call.node
-                && let Some(role) = replay.rules.role_of(trace.name(call.node))
+                && let Some(role) = rules.role_of(trace.name(call.node))
                 && let Some(handler) = call.rules.first().and_then(|rule| role.handler(&rule.id))
                 && handler.input().starts_with(char::is_uppercase)
             {

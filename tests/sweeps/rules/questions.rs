@@ -10,7 +10,7 @@ use lightcone_engine::sim::HandlerRecord;
 #[derive(Default)]
 pub(super) struct Questions {
     /// The answer to each question so far, by all that the question shows.
-    answers: BTreeMap<String, &'static str>,
+    answers: BTreeMap<String, String>,
 }
 
 impl Questions {
@@ -26,13 +26,13 @@ impl Questions {
         else {
             return Vec::new();
         };
-        let state = Vec::from_iter(step.state.iter().map(|it| (it.name, &it.before)));
-        let choices = Vec::from_iter(step.choices.iter().map(|it| it.text));
+        let state = Vec::from_iter(step.state.iter().map(|it| (&it.name, &it.before)));
+        let choices = Vec::from_iter(step.choices.iter().map(|it| &it.text));
         let shown =
             format!("{} {:?} {state:?} {:?} {choices:?} {struck:?}", step.title, step.fields, step.given);
         let mut faults = Vec::new();
-        let earlier = *self.answers.entry(shown.clone()).or_insert(answer.text);
-        if earlier != answer.text {
+        let earlier = self.answers.entry(shown.clone()).or_insert_with(|| answer.text.to_string());
+        if **earlier != *answer.text {
             faults
                 .push(format!("a question is answered by {earlier:?} and {:?}; add a `given`", answer.text));
         }

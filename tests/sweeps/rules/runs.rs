@@ -31,8 +31,8 @@ pub(crate) fn audit(id: &str, rules: &'static Rules, seeds: u64) -> Audit {
     let mut check = |run: RunSpec, end: TrueTime, name: &str| {
         let mut engine = run.start();
         while engine.now() <= end && engine.step().is_ok() {}
-        match Replay::of(rules, run, Arc::new(engine.trace().clone())) {
-            Some(replay) => audit.check(&replay, name),
+        match Replay::of(Arc::new(rules), run, Arc::new(engine.trace().clone())) {
+            Some(replay) => audit.check(rules, &replay, name),
             None => audit.fault("the replay has another hash".to_owned(), name),
         }
     };
@@ -44,7 +44,7 @@ pub(crate) fn audit(id: &str, rules: &'static Rules, seeds: u64) -> Audit {
     let (exceptions, directed): (Vec<_>, Vec<_>) = lines.partition(|it| it.starts_with("except: "));
     for set in directed {
         let text = format!("[{entry}").replace("\nuntil:", &format!("\nset: {set}\nuntil:"));
-        let changed = protocols::parse(&text, id, None).unwrap_or_else(|why| panic!("{set}: {why}"));
+        let changed = protocols::parse(text.leak(), id, None).unwrap_or_else(|why| panic!("{set}: {why}"));
         check(changed.run.spec.clone(), changed.end(&changed.run.spec), set);
     }
     for name in entry.lines().filter_map(|line| line.strip_prefix("scenario: ")?.split(' ').next()) {
@@ -62,7 +62,7 @@ pub(crate) fn audit(id: &str, rules: &'static Rules, seeds: u64) -> Audit {
         check(run, super::settings::END, &name);
     }
     for (index, safeguard) in (0..).zip(&rules.safeguards) {
-        let name = safeguard.id;
+        let name = &safeguard.id;
         // Another test reports a missing or invalid run.
         if let Ok(reviewed) =
             ReviewedRun::parse(super::read(id, "safeguards.txt"), &protocol, rules, safeguard)

@@ -38,7 +38,7 @@ fn assert_agrees(fragment: &str) {
     let shown = protocol::properties(&model);
     assert_eq!(
         printed,
-        Vec::from_iter(shown.iter().map(|it| [it.id, verdict(it), &it.detail])),
+        Vec::from_iter(shown.iter().map(|it| [it.id.as_str(), verdict(it), &it.detail])),
         "{fragment}"
     );
 }

@@ -212,7 +212,8 @@ fn starting_fault_is_neither_counted_nor_removed_moved_or_repaired() {
 fn restoring_one_property_must_not_break_another() {
     let lines = SPLIT_BRAIN.replace("at most 1", "at most 2");
     let run = attempt(&lines, "at 5 s crash B; at 9.5 s crash A");
-    assert_eq!(task(&lines).goal(&run), GoalState::Harmed("Availability"));
+    assert_eq!(task(&lines).goal(&run), GoalState::Harmed(2));
+    assert_eq!(task(&lines).protocol.property_names()[2].0, "Availability");
     assert_eq!(outcome(&lines, "", &run), Outcome::Failed);
 }
 
@@ -252,7 +253,7 @@ fn goal_agrees_with_the_lab_in_every_scenario() {
     for heading in protocols::headings() {
         let open = protocols::load(heading.id).expect("a protocol");
         for scenario in open.scenarios() {
-            let run = open.scenario_run(scenario.id).expect("a scenario");
+            let run = open.scenario_run(&scenario.id).expect("a scenario");
             for property in protocol::properties(&in_lab(heading.id, &run)) {
                 for (objective, is_met) in [
                     (Objective::Violate, property.is_violated()),
@@ -260,7 +261,7 @@ fn goal_agrees_with_the_lab_in_every_scenario() {
                     (Objective::Restore, property.verdict == Verdict::Holds),
                 ] {
                     let goal =
-                        ProtocolTask::new(open.clone(), run.clone(), property.id, objective).goal(&run);
+                        ProtocolTask::new(open.clone(), run.clone(), &property.id, objective).goal(&run);
                     assert_eq!(
                         goal == GoalState::Met,
                         is_met,
@@ -282,7 +283,7 @@ fn starting_faults_are_recognised_after_a_change_in_the_lab() {
     for heading in protocols::headings() {
         let open = protocols::load(heading.id).expect("a protocol");
         for scenario in open.scenarios() {
-            let start = open.scenario_run(scenario.id).expect("a scenario");
+            let start = open.scenario_run(&scenario.id).expect("a scenario");
             let task = ProtocolTask::new(open.clone(), start.clone(), "", Objective::Restore);
             let count = |run: &RunSpec| {
                 run.tape.actions().iter().filter(|it| !matches!(it.act, Act::Idle(_))).count()

@@ -400,7 +400,7 @@ fn a_reviewed_run_that_starts_empty_is_not_the_users() {
     let mut model = visit("#home/raft/scenario=without-own-term");
     assert!(empty::is_on(&model) && !empty::is_users(&model));
     let (safeguard, _) = safeguards::find(&model, "own-term").unwrap();
-    safeguards::set(&mut model, safeguard, false);
+    safeguards::set(&mut model, &safeguard, false);
     assert!(!empty::is_users(&model));
     empty::set(&mut model, true);
     assert_eq!(model.spec().settings(), emptied("raft").spec().settings());

@@ -116,7 +116,7 @@ fn each_caption_is_about_its_own_step() {
 fn each_caption_is_about_its_own_step_in_every_scenario_after_random_actions() {
     for (place, heading) in protocols::headings().iter().enumerate() {
         let scenarios = protocols::load(heading.id).expect("a protocol").scenarios();
-        for scenario in one_in(4, place, scenarios.iter().map(|it| Some(it.id)).chain([None])) {
+        for scenario in one_in(4, place, scenarios.iter().map(|it| Some(it.id.as_str())).chain([None])) {
             check_random_actions(heading.id, scenario, 2);
         }
     }

@@ -9,7 +9,7 @@ use lightcone_app::{Model, Msg, lesson_file, restore, save, task_link};
 use lightcone_course::protocols::{self, Protocol};
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
-use lightcone_engine::sim::{Act, Codec, EventKind, FaultKind, MessageRef};
+use lightcone_engine::sim::{Act, Codec, EventKind, FaultKind, MessageRef, Word};
 
 use super::addresses::{fragment, visit};
 use super::controls::{COMMIT, opened};
@@ -101,7 +101,7 @@ enum Change {
     Switch(&'static str),
     /// A setting, with its present value and another.
     Setting(&'static str, [i64; 2]),
-    Strike(&'static str),
+    Strike(Word),
 }
 
 impl Change {
@@ -121,7 +121,7 @@ impl Change {
         let kinds = vec![
             switches.map(|it| Self::Switch(it.id)).collect(),
             values,
-            rules.map(|it| Self::Strike(it.id)).collect(),
+            rules.map(|it| Self::Strike(it.id.clone())).collect(),
         ];
         let kind = dice.pick(kinds.into_iter().filter(|it| !it.is_empty()).collect());
         dice.pick(kind.unwrap()).unwrap()
@@ -133,9 +133,9 @@ impl Change {
             Self::Setting(name, values) => {
                 model.dispatch(Msg::Dial(name.to_owned(), values[usize::from(!is_reverse)]));
             }
-            Self::Strike(id) => {
+            Self::Strike(ref id) => {
                 let (safeguard, is_struck) = safeguards::find(model, id).unwrap();
-                safeguards::set(model, safeguard, !is_struck);
+                safeguards::set(model, &safeguard, !is_struck);
             }
         }
     }
@@ -149,7 +149,7 @@ fn check_reversal(id: &str, seed: u64) {
         (0..10).for_each(|_| act_by_hand(&mut model, &mut dice));
     } else if seed % 3 == 1 {
         let scenarios = protocol::current(&model).unwrap().scenarios().into_iter().map(|it| it.id).collect();
-        scenario::choose(&mut model, dice.pick(scenarios).unwrap()).unwrap();
+        scenario::choose(&mut model, &dice.pick(scenarios).unwrap()).unwrap();
         model.dispatch(Msg::ToEnd);
     }
     for round in 0..2 {
@@ -197,7 +197,7 @@ fn value(model: &Model, name: &str) -> String {
 fn restoring_a_rule_takes_back_its_companion_unless_the_user_has_built_on_it() {
     const REMEDY: &str = "thruster.remedy";
     for (id, rule) in [("request-retry", "save-keys"), ("lease", "save-fence"), ("raft", "own-term")] {
-        check_change(&mut opened(id), &Change::Strike(rule), id);
+        check_change(&mut opened(id), &Change::Strike(rule.into()), id);
     }
     let restored_after = |between: &dyn Fn(&mut Model)| {
         let mut model = opened("request-retry");
@@ -368,7 +368,7 @@ fn actions_follow_their_nodes_when_the_number_of_nodes_changes() {
 fn timed_pause_keeps_its_time_although_an_event_shares_it() {
     let mut model = visit("#home/paxos/scenario=without-refuse-prepare");
     let (safeguard, _) = safeguards::find(&model, "refuse-prepare").unwrap();
-    safeguards::set(&mut model, safeguard, false);
+    safeguards::set(&mut model, &safeguard, false);
     let (open, run) = (protocol::current(&model).unwrap(), model.spec());
     for (kind, millis) in [(EventKind::Pause, 200), (EventKind::Resume, 450)] {
         assert_eq!(times(open, &run, kind), [TrueTime::ZERO + Duration::millis(millis)]);
@@ -400,7 +400,8 @@ fn strike_is_not_blamed_if_a_fault_has_no_place_in_the_restored_run() {
     let reviewed = || visit("#home/two-phase-commit/scenario=without-all-votes");
     let (safeguard, _) = safeguards::find(&reviewed(), "all-votes").unwrap();
     let is_blamed = |it: &Model| {
-        !safeguards::protected(protocol::current(it).unwrap(), &it.spec(), &[safeguard]).is_empty()
+        !safeguards::protected(protocol::current(it).unwrap(), &it.spec(), std::slice::from_ref(&safeguard))
+            .is_empty()
     };
     let mut model = reviewed();
     assert!(is_blamed(&model));
@@ -408,7 +409,7 @@ fn strike_is_not_blamed_if_a_fault_has_no_place_in_the_restored_run() {
     let decision = MessageRef { from: NodeId(0), to: NodeId(1), nth: 1, copy: 0 };
     edit(&mut model, &Edit::Message(Act::Duplicate(decision)));
     assert!(!is_blamed(&model));
-    safeguards::set(&mut model, safeguard, false);
+    safeguards::set(&mut model, &safeguard, false);
     assert_eq!(inactive::names(&model).len(), 1);
 }
 
@@ -417,10 +418,15 @@ fn strike_is_not_blamed_for_a_lost_majority() {
     let mut model = visit(LOST_MAJORITY);
     let (safeguard, _) = safeguards::find(&model, "own-term").unwrap();
     assert!(
-        safeguards::protected(protocol::current(&model).unwrap(), &model.spec(), &[safeguard]).is_empty()
+        safeguards::protected(
+            protocol::current(&model).unwrap(),
+            &model.spec(),
+            std::slice::from_ref(&safeguard)
+        )
+        .is_empty()
     );
     let faults = acts(&model);
-    safeguards::set(&mut model, safeguard, false);
+    safeguards::set(&mut model, &safeguard, false);
     // A crash that keeps its time may now precede one that follows its event.
     let restored = acts(&model);
     assert!(restored.len() == faults.len() && faults.iter().all(|it| restored.contains(it)), "{restored:?}");

@@ -32,10 +32,10 @@ fn lessons_and_host_pages_strike_like_the_rule_panel() {
     for id in protocols::headings().iter().map(|it| it.id) {
         for safeguard in rules::of(id).unwrap().safeguards.iter().filter(|it| !it.companions.is_empty()) {
             let (name, mut tapped, mut hosted) = (format!("without.{}", safeguard.id), lab(id), lab(id));
-            safeguards::flip(&mut tapped, safeguard.id);
+            safeguards::flip(&mut tapped, &safeguard.id);
             hosted.dispatch(Msg::Dial(name.clone(), 1));
             hosted.dispatch(Msg::ToEnd);
-            let task = of_task(id, safeguard.property, &format!("{name} = on"));
+            let task = of_task(id, &safeguard.property, &format!("{name} = on"));
             assert_eq!(hosted.spec().settings(), tapped.spec().settings(), "{name}");
             // A task without a version starts from the protocol's first healthy run.
             let first = protocols::load_start(id, 1).unwrap();

@@ -37,7 +37,7 @@ pub(crate) fn interpreted(run: &RunSpec) -> RunSpec {
 /// Returns a protocol's run with the extra settings and actions of the line `set`.
 fn run_with(id: &str, set: &str) -> RunSpec {
     let file = catalogue::ENTRIES.replace("\nuntil:", &format!("\nset: {set}\nuntil:"));
-    protocols::parse(&file, id, None).unwrap_or_else(|why| panic!("{set}: {why}")).run.spec.clone()
+    protocols::parse(file.leak(), id, None).unwrap_or_else(|why| panic!("{set}: {why}")).run.spec.clone()
 }
 
 /// Opens Paxos at the end of a run in which Bo is given the command `careless`, as in links of earlier releases.
@@ -110,9 +110,9 @@ fn healthy_runs_and_scenarios_equal_the_interpreted_ones() {
         assert_same(&protocol.run.spec, id, |_| None);
         for scenario in protocol.scenarios() {
             // The interpreter has no safeguards.
-            let run = protocol.scenario_run(scenario.id).unwrap();
+            let run = protocol.scenario_run(&scenario.id).unwrap();
             if run.struck().is_empty() {
-                assert_same(&run, scenario.id, |_| None);
+                assert_same(&run, &scenario.id, |_| None);
             }
         }
     }

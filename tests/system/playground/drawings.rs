@@ -12,7 +12,7 @@ use lightcone_app::{Link, Model, Msg, NetworkMsg, Selection, restore, save};
 use lightcone_course::lesson::syllabus;
 use lightcone_course::scenes::{self, Verdict};
 use lightcone_engine::base::{Duration, EventId, NodeId};
-use lightcone_engine::sim::{Act, EventKind, FaultKind, MessageRef, Position, Widget};
+use lightcone_engine::sim::{Act, EventKind, FaultKind, MessageRef, Position, Widget, Word};
 
 use super::drawn_runs::assert_runs_as_drawn;
 
@@ -77,7 +77,7 @@ pub(super) fn count(model: &Model, label: &str) -> usize {
     trace.events().filter(|it| trace.kind(*it) != EventKind::Receive && trace.label(*it) == label).count()
 }
 
-fn violated(model: &Model) -> Vec<&'static str> {
+fn violated(model: &Model) -> Vec<Word> {
     let properties = protocol::properties(model).into_iter();
     properties.filter(|it| matches!(it.verdict, Verdict::Broken(_))).map(|it| it.id).collect()
 }
@@ -202,10 +202,10 @@ fn losing_each_arrow_in_turn_shows_the_value_of_each_defence() {
                 };
                 toggle(&mut model);
                 let violated = violated(&model);
-                counts[if violated.contains(&"complete") {
+                counts[if violated.contains(&"complete".into()) {
                     2
                 } else {
-                    usize::from(violated.contains(&"once"))
+                    usize::from(violated.contains(&"once".into()))
                 }] += 1;
                 toggle(&mut model);
             }

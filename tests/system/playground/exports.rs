@@ -122,13 +122,13 @@ fn protocols_and_their_scenarios_are_whole_whichever_panels_are_open() {
     for heading in protocols::headings() {
         let mut model = Model::new(scenes::OPENING);
         protocol::open(&mut model, heading.id).expect("a protocol");
-        let scenarios = Vec::from_iter(scenario::offered(&model).iter().map(|it| it.id));
+        let scenarios = Vec::from_iter(scenario::offered(&model).into_iter().map(|it| it.id));
         for id in [None].into_iter().chain(scenarios.into_iter().map(Some)) {
-            if let Some(id) = id {
+            if let Some(id) = &id {
                 scenario::open(&mut model, id).expect("a scenario");
             }
             model.dispatch(Msg::ToEnd);
-            let name = format!("{}-{}", heading.id, id.unwrap_or("healthy"));
+            let name = format!("{}-{}", heading.id, id.as_deref().unwrap_or("healthy"));
             let drawing = export::picture(&model, None);
             all.extend(faults(&name, &drawing, &[model.title().to_owned()]));
             if id.is_none() {

@@ -12,7 +12,7 @@ use lightcone_course::protocols;
 use lightcone_course::scenes::debris::plan::Plan;
 use lightcone_course::scenes::{self, Verdict};
 use lightcone_engine::base::{Duration, MessageId, NodeId};
-use lightcone_engine::sim::{Act, MessageState};
+use lightcone_engine::sim::{Act, MessageState, Word};
 
 use crate::players::flips::{Seen, judge, switches};
 
@@ -50,7 +50,7 @@ fn sentence(model: &Model) -> String {
     effect::sentence(model).unwrap_or_default()
 }
 
-fn violated(model: &Model) -> Vec<&'static str> {
+fn violated(model: &Model) -> Vec<Word> {
     let all = protocol::properties(model).into_iter();
     all.filter(|it| matches!(it.verdict, Verdict::Broken(_))).map(|it| it.name).collect()
 }
@@ -309,7 +309,7 @@ fn caption_has_no_note_about_a_fault_that_did_not_cause_its_failure() {
     actions::apply(&mut model, &[Act::Partition { group: vec![NodeId(1)], one_way: false }]);
     flip(&mut model, "secure", false);
     let caption = lightcone_app::screen::caption(&model).text;
-    assert!(violated(&model).contains(&"Single primary") && !caption.contains("altered"), "{caption}");
+    assert!(violated(&model).contains(&"Single primary".into()) && !caption.contains("altered"), "{caption}");
 }
 
 #[test]

@@ -53,7 +53,7 @@ fn every_folder_and_task_is_listed_and_every_case_is_read() {
 #[test]
 fn error_gives_the_line_within_the_protocols_own_file() {
     let text = catalogue::ENTRIES.replace("[raft]\n", "[raft]\n\nwatch: soon\n");
-    let error = protocols::parse(&text, "raft", None).unwrap_err();
+    let error = protocols::parse(text.leak(), "raft", None).unwrap_err();
     assert!(error.starts_with("protocol.txt, line 3: "), "{error}");
 }
 

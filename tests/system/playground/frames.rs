@@ -173,7 +173,7 @@ fn play_holds_every_caption_for_its_reading_time_and_little_longer() {
         model.dispatch(Msg::Run);
         while model.is_moving() {
             let headline = screen::caption(&model).text;
-            if let Some(index) = keys.iter().position(|key| key.caption == headline) {
+            if let Some(index) = keys.iter().position(|key| *key.caption == headline) {
                 seconds[index] += 0.1;
             }
             model.dispatch(Msg::Tick { passed: FRAME, turns_most: 10_000 });

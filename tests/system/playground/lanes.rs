@@ -54,7 +54,7 @@ fn strips<'p>(picture: &'p Picture, name: &str) -> Vec<(&'p str, &'p Band)> {
 fn at_every_stop(mut check: impl FnMut(&Model, &str)) {
     for heading in protocols::headings() {
         for offered in protocols::load(heading.id).unwrap().scenarios() {
-            let mut model = opened(heading.id, offered.id);
+            let mut model = opened(heading.id, &offered.id);
             for stop in 0..=scenario::key_events(&model).len() {
                 check(&model, &format!("{}/{}, stop {stop}", heading.id, offered.id));
                 model.dispatch(Msg::Step);
@@ -240,7 +240,7 @@ fn a_wrong_line_is_refused_with_its_remedy() {
         ("scenarios open in: map", "scenarios open in: picture"),
     ] {
         let text = file.replace("[raft]\n", &format!("[raft]\n{line}\n"));
-        let error = protocols::parse(&text, "raft", None).unwrap_err();
+        let error = protocols::parse(text.leak(), "raft", None).unwrap_err();
         assert!(error.contains(remedy), "{line}: {error}");
     }
 }

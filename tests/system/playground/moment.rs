@@ -87,7 +87,7 @@ fn assert_one_moment(model: &Model, window: Option<Window>, place: &str) {
     let mut past = None;
     match moment {
         Moment::Selected(event) => {
-            let is_of_key = keys.iter().any(|key| key.caption == headline.text && is_explained(key.event));
+            let is_of_key = keys.iter().any(|key| *key.caption == headline.text && is_explained(key.event));
             assert!(is_explained(event), "{place}");
             assert!(is_of_key || step.as_ref().is_some_and(|it| it.sentence == headline.text), "{place}");
             past = Some(replayed_to(model, event));
@@ -96,7 +96,7 @@ fn assert_one_moment(model: &Model, window: Option<Window>, place: &str) {
             assert!(is_explained(event) && headline.text.contains(" is violated"), "{place}");
             past = Some(replayed_to(model, event));
         }
-        Moment::Key(key) => assert!(is_explained(key.event) && headline.text == key.caption, "{place}"),
+        Moment::Key(ref key) => assert!(is_explained(key.event) && headline.text == *key.caption, "{place}"),
         Moment::Now => {
             let (is_drawn, turn) = (dots::drawn_events(model), |event| trace.turn_of(event));
             assert_eq!(explained.map(turn), trace.events().rfind(|it| is_drawn(*it)).map(turn), "{place}");
@@ -134,7 +134,7 @@ fn four_views_agree_while_the_user_steps_taps_and_drags_through_each_scenario() 
     };
     for (id, healthy) in all() {
         for heading in scenario::offered(&healthy) {
-            let mut model = at_first_key(id, heading.id);
+            let mut model = at_first_key(id, &heading.id);
             let mut gestures = vec![Msg::Step; scenario::key_events(&model).len()];
             gestures.extend([Msg::ToEnd, Msg::StepBack]);
             for (index, gesture) in gestures.into_iter().enumerate() {

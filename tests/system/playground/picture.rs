@@ -333,7 +333,7 @@ fn shows_key_event(stage: &Stage, key: &scenario::KeyEvent) -> bool {
     let frame = stage.picture.frame;
     let dot = stage.picture.dots.iter().find(|dot| dot.event == key.event);
     dot.is_some_and(|dot| (frame.left - 0.5..=frame.right + 0.5).contains(&dot.at.x))
-        && has_text(stage, key.label)
+        && has_text(stage, &key.label)
 }
 
 #[test]
@@ -342,7 +342,7 @@ fn every_key_event_is_labelled_and_in_view() {
     for id in ids() {
         let mut model = opened(id);
         for heading in scenario::offered(&model) {
-            scenario::open(&mut model, heading.id).expect("a scenario");
+            scenario::open(&mut model, &heading.id).expect("a scenario");
             let keys = scenario::key_events(&model);
             let mut check = |model: &Model, size, keys: &[scenario::KeyEvent]| {
                 let stage = stage(model, size);

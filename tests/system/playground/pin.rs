@@ -173,10 +173,10 @@ fn any_two_scenarios_share_one_axis_and_hide_their_routine_events() {
     for heading in protocols::headings() {
         let all = scenario::offered(&visit(&format!("#home/{}", heading.id)));
         for (pinned, current) in all.iter().zip(all.iter().cycle().skip(1)) {
-            let mut model = scenarios(heading.id, pinned.id, current.id);
+            let mut model = scenarios(heading.id, &pinned.id, &current.id);
             let mut alone = visit(&format!("#home/{}/scenario={}", heading.id, pinned.id));
             alone.dispatch(Msg::ToEnd);
-            let (is_drawn, case) = (dots::drawn_events(&alone), (heading.id, pinned.id));
+            let (is_drawn, case) = (dots::drawn_events(&alone), (heading.id, &pinned.id));
             assert!(summary(&model).difference.starts_with("First difference"), "{case:?}");
             for width in [374.0, 1_094.0] {
                 let [above, below] = stages(&model, width).map(|stage| stage.picture);

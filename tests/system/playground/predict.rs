@@ -108,7 +108,7 @@ fn it_asks_at_key_events_at_new_branches_and_at_every_third_repetition() {
         steps.dedup_by_key(|step| step.events.start);
         let (mut known, mut repetitions, mut expected) = (BTreeSet::new(), 0, Vec::new());
         for step in steps {
-            let is_new = known.insert((step.branch, step.lines[0].line.text));
+            let is_new = known.insert((step.branch, step.lines[0].line.text.clone()));
             let is_needed = is_new || keys.iter().any(|key| step.events.contains(&key.index()));
             repetitions += usize::from(!is_needed);
             if (is_needed || repetitions % 3 == 0) && expected.len() < MAX_QUESTIONS {
@@ -155,18 +155,18 @@ fn a_mistake_marks_the_test_that_decided() {
         predict::answer(&mut model, Some(index));
         let outcome = predict::outcome(&model).expect("an answer");
         let step = rules::explain(&model, outcome.event).expect("a rule");
-        assert!(outcome.text.contains(text), "{}", outcome.text);
+        assert!(outcome.text.contains(text.as_str()), "{}", outcome.text);
         match outcome.marked_line.map(|line| &step.lines[line]) {
             Some(marked) => {
                 assert_eq!(outcome.is_right, Some(false));
-                assert!(marked.outcome != Outcome::Skipped && marked.line.condition.is_some(), "{text}");
+                assert!(marked.outcome != Outcome::Skipped && marked.line.test.is_some(), "{text}");
                 assert!(
                     marked.test.as_ref().is_some_and(|values| outcome.text.contains(values)),
                     "{}",
                     outcome.text
                 );
             }
-            None => right.push((*text, outcome.is_right)),
+            None => right.push((text.as_str(), outcome.is_right)),
         }
         model.dispatch(Msg::StepBack);
     }
@@ -272,10 +272,14 @@ fn every_protocol_can_be_predicted_under_every_fault() {
                 );
                 let step = reveal(&mut model);
                 assert_eq!(step.choices.iter().filter(|it| it.is_right).count(), 1);
+                let replay = rules::replay(&model).unwrap();
+                let call = &replay.calls[replay.call_of(EventId(step.events.start as u32)).unwrap()];
+                let role = super::struck_sentences::role_of(&replay, call.node).unwrap();
+                let own = protocols::rules::Path::all(role, call, &replay.trace, &replay.run)[0].lines();
                 for wrong in step.choices.iter().filter(|it| !it.is_right) {
                     let deciding = &step.lines[wrong.deciding_line];
-                    let has_run =
-                        deciding.outcome == Outcome::Taken && deciding.line.choice == Some(wrong.text);
+                    let has_run = deciding.outcome == Outcome::Taken
+                        && own[wrong.deciding_line].line.choice == Some(&wrong.text);
                     assert!(
                         !has_run && deciding.outcome != Outcome::Skipped,
                         "{}: {}",
@@ -364,7 +368,7 @@ fn a_duplicate_promise_that_changes_nothing_is_not_asked_about() {
     let offer = edits::of_message(&model, message).into_iter().find(|it| it.label.starts_with("Duplicate"));
     edits::apply(&mut model, &offer.and_then(|it| it.edit).expect("an offer"));
     let mut waits = promises(&model);
-    waits.retain(|step| step.branch == Some(("promise", "wait")));
+    waits.retain(|step| step.branch == Some(("promise".into(), "wait".into())));
     assert_eq!(Vec::from_iter(waits.iter().map(|step| step.choices.is_empty())), [false, true]);
 }
 

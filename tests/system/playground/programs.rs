@@ -61,7 +61,7 @@ pub(crate) fn parse(file: &str, id: &str, source: Option<&str>) -> Result<Arc<Pr
     if id == "paxos" && source.is_some() {
         lines.retain(|line| !line.contains("Draco") && !line.contains("paxos.acceptors"));
     }
-    protocols::parse(&lines.join("\n"), id, source)
+    protocols::parse(lines.join("\n").leak(), id, source)
 }
 
 fn play_program(id: &str, set: &str, source: Option<&str>) -> Played {

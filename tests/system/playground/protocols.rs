@@ -30,7 +30,8 @@ fn robust() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> 
 /// Loads a protocol with more lines at the end of its entry.
 fn extended(id: &str, lines: &str) -> Arc<Protocol> {
     let entry = FILE.split("\n[").find(|entry| entry.starts_with(&format!("{id}]"))).unwrap();
-    protocols::parse(&format!("[{entry}\n{lines}"), id, None).unwrap_or_else(|why| panic!("{lines}: {why}"))
+    protocols::parse(format!("[{entry}\n{lines}").leak(), id, None)
+        .unwrap_or_else(|why| panic!("{lines}: {why}"))
 }
 
 /// Executes the turns of `run` up to and including `time`, and all actions due by then.
@@ -343,14 +344,16 @@ fn example_in_the_manual_runs_and_its_errors_name_the_line() {
         ("news: crash at Mars | Mars is down.", "Coordinator"),
         ("command: Go | begin at Mars", "Coordinator"),
     ] {
-        let error = protocols::parse(&format!("{example}{line}"), "paxos-commit", None).unwrap_err();
+        let error = protocols::parse(format!("{example}{line}").leak(), "paxos-commit", None).unwrap_err();
         assert!(error.contains(&place) && error.contains(advice), "{error}");
     }
     let stray = example.replace("\nscenario:", "\n# scenario:");
-    assert!(protocols::parse(&stray, "paxos-commit", None).unwrap_err().contains("below a `scenario:`"));
+    assert!(
+        protocols::parse(stray.leak(), "paxos-commit", None).unwrap_err().contains("below a `scenario:`")
+    );
     for heading in protocol.scenarios() {
-        let scenario = protocol.scenario(heading.id).unwrap();
-        let failed = failures(&protocol, &protocol.scenario_run(heading.id).unwrap());
+        let scenario = protocol.scenario(&heading.id).unwrap();
+        let failed = failures(&protocol, &protocol.scenario_run(&heading.id).unwrap());
         assert_eq!(failed.len(), scenario.violated.len() + scenario.blocked.len(), "{failed:?}");
     }
     assert!(protocols::load("luck").unwrap_err().contains("two-phase-commit"));

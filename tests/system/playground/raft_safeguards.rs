@@ -2,7 +2,7 @@
 
 use lightcone_app::lab::safeguards;
 use lightcone_app::{Model, screen};
-use lightcone_course::protocols::rules;
+use lightcone_course::protocols::{self, rules};
 use lightcone_course::scenes::{self, Evidence, RunSpec, Verdict};
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::Engine;
@@ -10,8 +10,8 @@ use lightcone_programs::raft::Server;
 
 use super::addresses::visit;
 
-fn reviewed(id: &str) -> &'static RunSpec {
-    &rules::reviewed("raft", id).unwrap().scenario.run
+fn reviewed(id: &str) -> RunSpec {
+    protocols::load("raft").unwrap().reviewed(id).unwrap().scenario.run.clone()
 }
 
 /// Plays `run` to the end of the first turn that has an event with this label.
@@ -29,7 +29,10 @@ fn log_storage_is_the_safeguard_save_log() {
     safeguards::flip(&mut model, "save-log");
     let in_memory = visit("#home/raft").spec().with_dials(&[("raft.bug", "volatile-log")]).unwrap();
     assert_eq!(model.spec().settings(), in_memory.settings());
-    assert_eq!(Vec::from_iter(safeguards::notice(&model).struck.iter().map(|it| it.id)), ["save-log"]);
+    assert_eq!(
+        Vec::from_iter(safeguards::notice(&model).struck.iter().map(|it| it.id.clone())),
+        ["save-log"]
+    );
 }
 
 #[test]
@@ -54,7 +57,7 @@ fn palette_offers_the_bugs_only_where_there_is_no_list_of_safeguards() {
 
 #[test]
 fn claim_about_correct_raft_does_not_judge_a_run_with_a_struck_safeguard() {
-    let run = reviewed("one-vote");
+    let run = &reviewed("one-vote");
     let engine = played(run, "commits index 1");
     let verdict = |claim| (run.scene.claim(claim).unwrap().check)(&Evidence::new(&engine, run, true));
     assert!(matches!(verdict("election-safety"), Verdict::Broken(_)));
@@ -63,7 +66,7 @@ fn claim_about_correct_raft_does_not_judge_a_run_with_a_struck_safeguard() {
 
 #[test]
 fn run_of_own_term_has_the_logs_of_figure_8() {
-    let run = reviewed("own-term");
+    let run = &reviewed("own-term");
     // A crashed server has no state, and is shown as `-`.
     let logs = |label| {
         let engine = played(run, label);

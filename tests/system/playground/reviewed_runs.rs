@@ -61,7 +61,8 @@ fn check(id: &str, rules: &'static Rules, safeguard: &Safeguard) -> Result<(), S
     safeguards::play(&mut model, &reviewed);
     let (without, actions) = (finish(&mut model), action_count(&model));
     let open = protocols::load(id)?;
-    let is_blamed = safeguards::protected(&open, &model.spec(), &[safeguard]).contains(&safeguard.property);
+    let is_blamed = safeguards::protected(&open, &model.spec(), std::slice::from_ref(safeguard))
+        .contains(&safeguard.property);
     let stops = reviewed.scenario.key_events(model.trace());
     if is_printed {
         println!("Without {}:\n{}", safeguard.id, describe(&model));
@@ -76,7 +77,7 @@ fn check(id: &str, rules: &'static Rules, safeguard: &Safeguard) -> Result<(), S
     let lines = rules.roles.iter().flat_map(|role| &role.handlers).flat_map(|handler| &handler.lines);
     let has_sentence =
         lines.flat_map(|line| &line.marks).any(|it| it.safeguard == safeguard.id && it.would.is_some());
-    let mut sentences = stops.iter().map(|stop| stop.caption).chain([reviewed.why]);
+    let mut sentences = stops.iter().map(|stop| stop.caption.as_str()).chain([reviewed.why]);
     let fault = match (verdict(&without), verdict(&with)) {
         (None, _) => "the protocol has no such property",
         (Some(Verdict::Holds | Verdict::Undecided), _) => "the property does not fail without the safeguard",
@@ -110,7 +111,7 @@ fn property_fails_without_each_safeguard_and_holds_with_it() {
     {
         let rules = rules::parse(read(id, "rules.txt")).unwrap_or_else(|why| panic!("{id}/rules.txt, {why}"));
         let rules = &*Box::leak(Box::new(rules));
-        for safeguard in rules.safeguards.iter().filter(|it| is_selected("LIGHTCONE_SAFEGUARD", it.id)) {
+        for safeguard in rules.safeguards.iter().filter(|it| is_selected("LIGHTCONE_SAFEGUARD", &it.id)) {
             faults.extend(
                 check(id, rules, safeguard).err().map(|why| format!("{id}, {}: {why}", safeguard.id)),
             );

@@ -175,10 +175,10 @@ fn a_changed_run_shows_its_verdict_instead_of_an_earlier_selection() {
 #[test]
 fn a_key_event_keeps_its_caption_and_is_the_dot_explained() {
     let mut model = on_laptop("#home/paxos/scenario=bo-adopts-rome/rule");
-    let key = lightcone_app::lab::scenario::key_events(&model)[0];
+    let key = lightcone_app::lab::scenario::key_events(&model).swap_remove(0);
     assert!(explained(&model).contains(&key.event.index()));
     dots::tap(&mut model, key.event);
-    assert_eq!(screen::caption(&model).text, key.caption);
+    assert_eq!(screen::caption(&model).text, *key.caption);
     model.dispatch(Msg::Select(Selection::Nothing));
     let other = receive(&model, 0);
     dots::tap(&mut model, other);

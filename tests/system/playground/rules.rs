@@ -1,5 +1,7 @@
 //! Tests the explanation of single steps, and the rules files' format. `tests/sweeps/rules.rs` checks whole runs.
 
+use std::sync::Arc;
+
 use lightcone_app::lab::address;
 use lightcone_app::lab::rules::{self as lab, Explanation, Outcome};
 use lightcone_app::route::Route;
@@ -23,11 +25,12 @@ fn explanations(model: &mut Model) -> Vec<Explanation> {
 #[test]
 fn a_refusal_shows_its_test_with_the_values_that_the_program_compared() {
     let all = explanations(&mut visit("#home/paxos/scenario=duel"));
-    let refusal = all.iter().find(|it| it.branch == Some(("accept", "nack"))).unwrap();
+    let refusal = all.iter().find(|it| it.branch == Some(("accept".into(), "nack".into()))).unwrap();
     assert!(refusal.title.ends_with(" receives Accept"), "{}", refusal.title);
     assert_eq!(
         refusal.fields,
-        [("ballot", "1".to_owned()), ("value", "Rome".to_owned()), ("proposer", "Ann".to_owned())]
+        [("ballot", "1"), ("value", "Rome"), ("proposer", "Ann")]
+            .map(|(name, value)| (name.into(), value.to_owned()))
     );
     let outcomes = Vec::from_iter(refusal.lines.iter().map(|it| it.outcome));
     assert_eq!(outcomes, [Outcome::Taken, Outcome::Taken, Outcome::Skipped, Outcome::Skipped]);
@@ -40,8 +43,8 @@ fn a_refusal_shows_its_test_with_the_values_that_the_program_compared() {
 #[test]
 fn state_is_shown_before_and_after_the_handler() {
     let all = explanations(&mut visit("#home/paxos"));
-    let first = all.iter().find(|it| it.branch == Some(("accept", "accepts"))).unwrap();
-    let state = Vec::from_iter(first.state.iter().map(|it| (it.name, &*it.before, &*it.after)));
+    let first = all.iter().find(|it| it.branch == Some(("accept".into(), "accepts".into()))).unwrap();
+    let state = Vec::from_iter(first.state.iter().map(|it| (&*it.name, &*it.before, &*it.after)));
     assert_eq!(state, [("promised", "1", "1"), ("accepted", "none", "(1, Rome)")]);
 }
 
@@ -50,7 +53,8 @@ fn raft_with(dials: &[(&str, &str)]) -> Vec<Explanation> {
     let run = visit("#home/raft").spec().with_dials(dials).unwrap();
     let mut engine = run.start();
     while engine.now().0 < 2_000_000_000 && engine.step().is_ok() {}
-    let replay = lab::Replay::of(rules::of("raft").unwrap(), run, engine.trace().clone().into()).unwrap();
+    let replay =
+        lab::Replay::of(Arc::new(rules::of("raft").unwrap()), run, engine.trace().clone().into()).unwrap();
     (0..replay.calls.len()).filter_map(|index| replay.explain_call(index)).collect()
 }
 
@@ -73,9 +77,9 @@ fn sentences_follow_the_settings_under_tools() {
 fn a_step_includes_the_lines_of_its_procedures_as_the_settings_make_them() {
     for (bug, expected) in [("none", "to log; save log"), ("volatile-log", "command) to log")] {
         let steps = raft_with(&[("raft.bug", bug)]);
-        let step = steps.iter().find(|it| it.branch == Some(("request", "append"))).unwrap();
-        let stores = step.lines.iter().find(|it| it.line.id == Some("store")).unwrap();
-        assert!(stores.outcome == Outcome::Taken && stores.line.kept.ends_with(expected), "{stores:?}");
+        let step = steps.iter().find(|it| it.branch == Some(("request".into(), "append".into()))).unwrap();
+        let stores = step.lines.iter().find(|it| it.line.text.starts_with("append (term, command)")).unwrap();
+        assert!(stores.outcome == Outcome::Taken && stores.line.action.ends_with(expected), "{stores:?}");
     }
 }
 
@@ -84,15 +88,14 @@ fn a_proposer_shows_its_open_request_and_only_the_mistakes_that_it_makes() {
     let ignoring = visit("#home/paxos/scenario=promises-ignored");
     for (mut model, has_mistake) in [(ignoring, false), (super::compiled::careless_paxos(), true)] {
         let all = explanations(&mut model);
-        let step = all.iter().rfind(|it| it.branch == Some(("promise", "own"))).unwrap();
+        let step = all.iter().rfind(|it| it.branch == Some(("promise".into(), "own".into()))).unwrap();
         let request = step.state.iter().find(|it| it.name == "openRequest").unwrap();
         assert!(
             request.before.starts_with("Prepare(") && request.after.starts_with("Accept("),
             "{request:?}"
         );
         assert_eq!(step.state.iter().any(|it| it.name == "careless"), has_mistake);
-        let listed = lab::listed(&model, &lab::of(&model).unwrap().roles[0]);
-        let mut lines = listed.iter().flat_map(|handler| &handler.lines);
+        let mut lines = lab::listed(&model).swap_remove(0).handlers.into_iter().flatten();
         assert_eq!(lines.any(|line| line.text.contains("careless")), has_mistake);
         let cards = model.engine().cards(model.engine().now());
         assert_eq!(cards[4].rows.iter().any(|row| &*row.label == "ignores_values"), has_mistake);
@@ -115,7 +118,7 @@ fn a_former_program_has_rules_only_if_the_compiled_one_reproduces_its_run() {
     let replay = |traced: &RunSpec| {
         let mut engine = traced.start();
         while engine.turns() < 30 && engine.step().is_ok() {}
-        lab::Replay::of(rules::of("paxos").unwrap(), run.clone(), engine.trace().clone().into())
+        lab::Replay::of(Arc::new(rules::of("paxos").unwrap()), run.clone(), engine.trace().clone().into())
     };
     assert!(replay(&run).is_some_and(|it| it.explain_call(0).is_some()) && replay(&duel).is_none());
 }

@@ -8,7 +8,7 @@ use lightcone_course::protocols::rules::Line;
 use lightcone_course::protocols::{self, catalogue};
 use lightcone_engine::base::Duration;
 use lightcone_engine::base::late::as_if_split;
-use lightcone_engine::sim::EventKind;
+use lightcone_engine::sim::{EventKind, Word};
 
 use super::addresses::{assert_carried, fragment, open, visit};
 
@@ -26,8 +26,8 @@ fn reviewed(id: &str) -> Model {
     model
 }
 
-fn struck(model: &Model) -> Vec<&'static str> {
-    safeguards::notice(model).struck.iter().map(|it| it.id).collect()
+fn struck(model: &Model) -> Vec<Word> {
+    safeguards::notice(model).struck.into_iter().map(|it| it.id).collect()
 }
 
 fn headline(model: &Model) -> String {
@@ -113,7 +113,7 @@ fn panel_stays_with_its_step_and_says_what_the_node_would_have_done() {
         "{}",
         step.sentence
     );
-    assert_eq!(step.lines[3].line.kept, "expires ← clock + 10 s; set the lease timer for then");
+    assert_eq!(step.lines[3].line.action, "expires ← clock + 10 s; set the lease timer for then");
 }
 
 #[test]
@@ -122,7 +122,10 @@ fn overlapping_words_are_split_into_pieces_with_the_narrowest_safeguard_first() 
         safeguard wide: if x > 1 and x < 9 | p | Wide\nsafeguard narrow: and «x < 9 => x < 5» | p | Narrow";
     let rules = protocols::rules::parse(file).unwrap();
     let line: &Line = &rules.roles[0].handlers[0].lines[1];
-    let pieces = Vec::from_iter(line.pieces().into_iter().map(|it| (it.text, it.safeguards)));
+    let pieces = line.pieces();
+    let pieces = Vec::from_iter(
+        pieces.iter().map(|it| (&*it.text, Vec::from_iter(it.safeguards.iter().map(Word::as_str)))),
+    );
     let (wide, both) = (vec!["wide"], vec!["narrow", "wide"]);
     assert_eq!(
         pieces,
@@ -193,7 +196,7 @@ fn empty_run_keeps_the_strike_of_a_reviewed_run_but_not_its_other_settings() {
         let mut by_hand = visit(&format!("#home/{id}"));
         safeguards::flip(&mut by_hand, safeguard);
         protocol::empty::set(&mut by_hand, true);
-        assert!(struck(&model).contains(&safeguard), "{id}");
+        assert!(struck(&model).iter().any(|it| it == safeguard), "{id}");
         assert_eq!(model.spec().settings(), by_hand.spec().settings());
     }
 }

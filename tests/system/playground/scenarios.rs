@@ -56,15 +56,15 @@ fn step_visits_the_key_events_of_every_scenario_and_then_shows_its_expected_verd
         assert!((2..=3).contains(&loaded.scenarios().len()), "{}", heading.id);
         for offered in loaded.scenarios() {
             let place = format!("{}/{}", heading.id, offered.id);
-            let expected = loaded.scenario(offered.id).unwrap();
-            let mut model = open_scenario(heading.id, offered.id);
+            let expected = loaded.scenario(&offered.id).unwrap();
+            let mut model = open_scenario(heading.id, &offered.id);
             assert_eq!(scenario::active(&model), Some(offered), "{place}");
             let keys = scenario::key_events(&model);
             assert_eq!(keys.len(), expected.key_event_count(), "{place}: a key event never occurs");
             assert!((3..=6).contains(&keys.len()), "{place}");
             for key in keys {
                 assert_eq!(model.trace().turn_of(key.event), model.position().turn, "{place}: {}", key.label);
-                assert_eq!(headline(&model), key.caption, "{place}");
+                assert_eq!(headline(&model), *key.caption, "{place}");
                 assert!(key.caption.matches(". ").count() < 2, "{place}: more than two sentences");
                 assert!(key.caption.chars().count() <= MAX_CAPTION_LENGTH, "{place}: {}", key.caption);
                 model.dispatch(Msg::Step);
@@ -92,7 +92,7 @@ fn step_back_returns_to_the_previous_key_event() {
     model.dispatch(Msg::ToEnd);
     for key in scenario::key_events(&model).iter().rev() {
         model.dispatch(Msg::StepBack);
-        assert_eq!(headline(&model), key.caption);
+        assert_eq!(headline(&model), *key.caption);
     }
 }
 
@@ -180,6 +180,6 @@ fn title_goes_with_its_run_and_undo_restores_it() {
         change(&mut model);
         assert_eq!(address::title(&model), "");
         undo::undo(&mut model);
-        assert_eq!((address::title(&model), scenario::active(&model).unwrap().id), ("Why", "abort-alone"));
+        assert_eq!((address::title(&model), &*scenario::active(&model).unwrap().id), ("Why", "abort-alone"));
     }
 }

@@ -18,7 +18,7 @@ fn opened(id: &str, struck: Option<&str>) -> Model {
     protocol::open(&mut model, id).expect("a protocol");
     if let Some(id) = struck {
         let (safeguard, _) = safeguards::find(&model, id).expect("a safeguard");
-        safeguards::set(&mut model, safeguard, true);
+        safeguards::set(&mut model, &safeguard, true);
     }
     model
 }

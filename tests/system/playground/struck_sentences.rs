@@ -36,7 +36,7 @@ fn has_effect(replay: &Replay, index: usize, claim: &str) -> bool {
         [name, operator, other] => (name, operator, other),
         _ => panic!("{claim:?} is no effect"),
     };
-    let role = replay.rules.role_of(trace.name(call.node)).unwrap();
+    let role = role_of(replay, call.node).unwrap();
     let field = role.state.iter().find(|it| it.name == name).expect(name);
     let after = field.after(call).expect(name);
     let expected = match other {
@@ -58,7 +58,9 @@ fn wrong_answers(model: &Model) -> Vec<String> {
     let (replay, mut faults) = (rules::replay(model).unwrap(), Vec::new());
     for index in 0..replay.calls.len() {
         let Some(step) = replay.explain_call(index) else { continue };
-        let Some(right) = step.choices.iter().find(|it| it.is_right).map(|it| it.text) else { continue };
+        let Some(right) = step.choices.iter().find(|it| it.is_right).map(|it| it.text.as_str()) else {
+            continue;
+        };
         if step.choices.iter().filter(|it| it.text == right).count() > 1 {
             faults.push(format!("“{right}” is offered twice"));
         }
@@ -80,7 +82,7 @@ fn wrong_answers(model: &Model) -> Vec<String> {
 fn right_choice_is_what_the_node_did() {
     let mut faults = Vec::new();
     for (id, safeguard) in one_in(3, 0, all()) {
-        let found = wrong_answers(&reviewed(id, safeguard.id));
+        let found = wrong_answers(&reviewed(id, &safeguard.id));
         faults.extend(found.iter().map(|it| format!("{id}, {}: {it}", safeguard.id)));
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
@@ -95,14 +97,14 @@ fn restarted_lock_that_sets_no_timer_does_not_time_the_lease() {
     }
     model.dispatch(Msg::ToEnd);
     let restart = model.trace().events().rfind(|it| model.trace().kind(*it) == EventKind::Restart).unwrap();
-    assert_eq!(rules::explain(&model, restart).unwrap().branch, Some(("start", "held")));
+    assert_eq!(rules::explain(&model, restart).unwrap().branch, Some(("start".into(), "held".into())));
     assert_eq!(wrong_answers(&model), [""; 0]);
 }
 
 /// Returns the result of the test with these words, or `None` if `step` did not make it.
 fn result(step: &Explanation, test: &str) -> Option<bool> {
     let made = step.lines.iter().filter(|it| it.outcome != Outcome::Skipped);
-    let mut lines = made.filter(|it| it.line.head().split_once("if ").is_some_and(|(_, own)| own == test));
+    let mut lines = made.filter(|it| it.line.head.split_once("if ").is_some_and(|(_, own)| own == test));
     Some(lines.next()?.outcome == Outcome::Taken)
 }
 
@@ -128,7 +130,7 @@ fn states(model: &Model, end: TrueTime) -> Vec<(TrueTime, String, Vec<String>)> 
     for call in &replay.calls {
         let mut events = call.events.clone().map(|it| EventId(it as u32));
         let Some(event) = events.find(|it| is_drawn(*it) && trace.at(*it) < end) else { continue };
-        let Some(role) = replay.rules.role_of(trace.name(call.node)) else { continue };
+        let Some(role) = role_of(&replay, call.node) else { continue };
         let values = role.state.iter().filter_map(|field| Some(show(&field.after(call)?, trace)));
         all.push((trace.at(event), trace.name(call.node).to_owned(), values.collect()));
     }
@@ -140,7 +142,7 @@ fn states(model: &Model, end: TrueTime) -> Vec<(TrueTime, String, Vec<String>)> 
 fn comparison_quotes_the_tests_that_were_made_and_passes_over_no_difference_in_state() {
     let (mut sentences, mut faults) = (String::new(), Vec::new());
     for (id, safeguard) in all() {
-        let [mut restored, mut model] = [(); 2].map(|()| reviewed(id, safeguard.id));
+        let [mut restored, mut model] = [(); 2].map(|()| reviewed(id, &safeguard.id));
         safeguards::set(&mut restored, safeguard, false);
         restored.dispatch(Msg::ToEnd);
         safeguards::compare(&mut model);
@@ -170,4 +172,12 @@ fn comparison_quotes_the_tests_that_were_made_and_passes_over_no_difference_in_s
     }
     expect_test::expect_file!["struck_sentences/differences.golden.txt"].assert_eq(&sentences);
     assert!(faults.is_empty(), "{}", faults.concat());
+}
+
+/// Returns the compiled rules that `node` follows in `replay`.
+pub fn role_of(replay: &Replay, node: NodeId) -> Option<&'static protocols::rules::Role> {
+    let is_own =
+        |own: &&protocols::rules::Rules| std::ptr::eq(&own.safeguards[..], replay.rules.safeguards());
+    let mut all = protocols::headings().iter().filter_map(|it| protocols::rules::of(it.id).ok());
+    all.find(is_own)?.role_of(replay.trace.name(node))
 }

@@ -256,6 +256,6 @@ fn unfinished_work_is_resumed_and_never_mixes_with_the_free_session() {
     for model in [&mut model, &mut reloaded] {
         protocol::open(model, "quorum-store").unwrap();
         assert!(!model.features().is_task && !model.is_guided());
-        assert_eq!(scenario::active(model).map(|it| it.id), Some("stale-read"));
+        assert_eq!(scenario::active(model).unwrap().id, "stale-read");
     }
 }

@@ -127,7 +127,7 @@ fn every_property_has_a_failing_example() {
         let run = &protocol.run.spec;
         for property in protocol.properties(run, &run.start(), false) {
             assert!(
-                covered.contains(&(run.scene.id, property.id)),
+                covered.contains(&(run.scene.id, &property.id)),
                 "add an example for {} to tests.txt",
                 property.id
             );

@@ -60,6 +60,7 @@ pub fn files_of(files: &Files, address: &str, judge: &Program) -> Vec<String> {
     let name = address.trim_start_matches('#');
     let point = match name {
         "play" | "draw" | "step" => name,
+        "home/algorithm" => "panels",
         _ if name.starts_with("home/") => "lab",
         _ => LESSONS,
     };

@@ -129,7 +129,7 @@ mod tests {
 
     #[test]
     fn exceeding_a_download_size_limit_is_fatal_only_in_the_builds_of_the_checks() {
-        assert_eq!(limits().len(), 5 + protocols::ids().count());
+        assert_eq!(limits().len(), 6 + protocols::ids().count());
         for form in [BuildMode::Checked, BuildMode::Ci] {
             let full = Vec::from_iter(limits().iter().map(|limit| limit.kilobytes(form) * 1_000));
             assert_eq!(check(&full, form), Ok(()));

@@ -28,7 +28,7 @@ pub use self::punctuation::without_punctuation;
 pub(crate) use self::tail::{pack_with_view, unpack_with_view};
 use crate::FORMAT;
 use crate::state::view::{Axis, Selection, Sight, View, ViewAs};
-use lightcone_course::scenes::{RunSpec, drawing, sandbox};
+use lightcone_course::scenes::{RunSpec, algorithm, drawing, sandbox};
 use lightcone_engine::base::{EventId, MessageId, NodeId, Seed};
 use lightcone_engine::sim::{Action, Codec, Position, Tape};
 use lightcone_words::say;
@@ -180,7 +180,7 @@ pub(crate) fn unpack<T: serde::de::DeserializeOwned>(packed: &[u8]) -> Result<T,
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Fields<D = i64> {
     format: u16,
-    /// The scene's ID. A newline and the sandbox's program or the drawing's plan may follow.
+    /// The scene's ID. A newline and the run's [text](RunSpec::text) may follow.
     pub(crate) scene: String,
     seed: u64,
     set: LinkSettings<D>,
@@ -201,7 +201,7 @@ impl<D: DialValue> Fields<D> {
         let view = &link.view;
         Self {
             format: link.format,
-            scene: match link.spec.program().or_else(|| link.spec.drawing().map(|plan| plan.encoded())) {
+            scene: match link.spec.text() {
                 Some(text) => [link.spec.scene.id, "\n", text].concat(),
                 None => link.spec.scene.id.to_owned(),
             },
@@ -234,7 +234,7 @@ impl<D: DialValue> Fields<D> {
         }
         let tape = read_tape(self.tape)?;
         let (scene, program) = match self.scene.split_once('\n') {
-            Some((scene, program)) if [sandbox::SCENE.id, drawing::ID].contains(&scene) => {
+            Some((scene, program)) if [sandbox::SCENE.id, drawing::ID, algorithm::ID].contains(&scene) => {
                 (scene, Some(program))
             }
             _ => (&*self.scene, None),

@@ -53,7 +53,7 @@ pub fn shortest(model: &Model) -> Option<ProtocolRoute> {
     match scenario::active(model).filter(|_| is_at_first_key_event(model)) {
         Some(active) => {
             let mut route = without_run(model)?;
-            route.run = Some(ProtocolRun::Scenario(active.id.to_owned()));
+            route.run = Some(ProtocolRun::Scenario(active.id.to_string()));
             route.view = match route.view {
                 ProtocolView::Usual if open.lanes.opens_in_picture => ProtocolView::Diagram,
                 ProtocolView::Picture if open.lanes.opens_in_picture => ProtocolView::Usual,
@@ -92,6 +92,7 @@ fn without_run(model: &Model) -> Option<ProtocolRoute> {
         _ => ProtocolView::Usual,
     };
     let rule = match panel::is_shown(model) {
+        true if panel::is_editing(model) => RuleMode::Edit,
         true if model.page.is_open(Panel::Predict) => RuleMode::Predict,
         true => RuleMode::Explain,
         false => RuleMode::Closed,
@@ -121,7 +122,10 @@ pub fn open(model: &mut Model, route: &ProtocolRoute) -> Result<(), OpenError> {
     if route.is_bare() {
         return Ok(());
     }
-    model.change_run(ChangeKind::Edit, |model| open_run(model, route))?;
+    // The editor opens on the user's run.
+    if *route != (ProtocolRoute { rule: RuleMode::Edit, ..ProtocolRoute::bare(&route.id) }) {
+        model.change_run(ChangeKind::Edit, |model| open_run(model, route))?;
+    }
     show_panels(model, route);
     Ok(())
 }
@@ -141,6 +145,7 @@ pub(crate) fn show_panels(model: &mut Model, route: &ProtocolRoute) {
     let rule = if model.features().has_rules { route.rule } else { RuleMode::Closed };
     model.page.set(Panel::Predict, rule == RuleMode::Predict);
     panel::restore(model, rule != RuleMode::Closed);
+    model.page.rule.is_editing = rule == RuleMode::Edit;
     predict::restore(model, route.link().is_some());
 }
 
@@ -251,10 +256,8 @@ pub fn resolve(route: &ProtocolRoute) -> Result<AddressedRun, String> {
     let spec = match &route.run {
         Some(ProtocolRun::Link(text)) => {
             let link = Link::parse_of_protocol(text).map_err(|bad| bad.to_string())?;
-            let protocol = match link.spec.drawing() {
-                Some(plan) => Some(protocols::of_drawing(plan)),
-                None => protocol::is_run_of(&open, &link.spec).then_some(open),
-            };
+            let protocol =
+                protocols::of_own_work(&link.spec).or(protocol::is_run_of(&open, &link.spec).then_some(open));
             return Ok(AddressedRun { link, protocol });
         }
         Some(ProtocolRun::Scenario(id)) => open.scenario_run(id)?,
@@ -271,8 +274,13 @@ pub fn link_to_end(open: &Protocol, spec: RunSpec) -> Link {
 
 /// Returns the URL fragment that opens a learner's `run` in the Lab, at its end.
 pub fn of_task_run(run: &TaskRun) -> String {
-    let link = link_to_end(&run.protocol, run.spec.clone()).write().trim_start_matches('#').to_owned();
-    let route = ProtocolRoute::bare(run.protocol.heading.id);
+    of_run(&run.protocol, &run.spec)
+}
+
+/// Returns the URL fragment that opens `run` in the Lab, at its end.
+pub fn of_run(protocol: &Protocol, run: &RunSpec) -> String {
+    let link = link_to_end(protocol, run.clone()).write().trim_start_matches('#').to_owned();
+    let route = ProtocolRoute::bare(protocol.heading.id);
     ProtocolRoute { run: Some(ProtocolRun::Link(link)), ..route }.to_fragment()
 }
 

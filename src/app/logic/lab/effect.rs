@@ -230,7 +230,7 @@ fn story_of<'a>(model: &'a Model, fault: &'static str) -> Story<'a> {
     }
     if let Some((protocol, comparison)) = protocol::current(model).zip(Comparison::of(model, fault)) {
         if let Some(property) = comparison.caused_failure() {
-            story.focus(property, protocol.needed_messages(property.id), hidden);
+            story.focus(property, protocol.needed_messages(&property.id), hidden);
         } else if let Some((cost, _)) = comparison.delay() {
             story.focus_on_result(cost, hidden);
         }
@@ -248,7 +248,7 @@ pub(super) fn note(model: &Model) -> Option<&'static str> {
     if fault.is_some_and(|fault| story_of(model, fault).is_altered()) {
         return Some(say!("effect.outside-model"));
     }
-    let note = protocol::current(model)?.note(failure.id, &model.spec(), model.engine())?;
+    let note = protocol::current(model)?.note(&failure.id, &model.spec(), model.engine())?;
     // A crash, a pause or a lasting partition would be the better explanation.
     let has_outage = model.trace().spans().any(|it| it.to.is_none() || it.kind != SpanKind::Partition);
     (fault.is_some() || !has_outage && is_caused(Variant::NoActions)).then_some(note)

@@ -24,7 +24,7 @@ pub(crate) enum RunKind<'a> {
     Scene,
     /// The Lab's opening scene.
     Satellites,
-    /// A classic protocol.
+    /// A classic protocol, or an algorithm in pseudocode.
     Protocol(&'a Protocol),
     /// The user's drawing, with the properties and settings that every drawing has.
     Drawing(&'a Protocol, &'a Plan),
@@ -90,6 +90,7 @@ impl Features {
         ..Self::SCENE
     };
     const TASK: Self = Self { has_address: false, has_named_address: false, is_task: true, ..Self::PROTOCOL };
+    const ALGORITHM: Self = Self { has_named_address: false, ..Self::PROTOCOL };
     const DRAWING: Self = Self {
         has_named_address: false,
         hides_routine: false,
@@ -115,6 +116,7 @@ impl Model {
             RunKind::Scene => Features::SCENE,
             RunKind::Satellites => Features::SATELLITES,
             RunKind::Protocol(_) if protocol_task::open(self).is_some() => Features::TASK,
+            RunKind::Protocol(_) if self.session.spec().algorithm_text().is_some() => Features::ALGORITHM,
             RunKind::Protocol(_) => Features::PROTOCOL,
             RunKind::Drawing(..) => Features::DRAWING,
         }
@@ -127,7 +129,7 @@ impl Model {
     }
 
     /// Returns the ID, title and lesson of a run that stands alone.
-    pub fn run_heading(&self) -> Option<&'static Heading> {
+    pub fn run_heading(&self) -> Option<Heading> {
         self.run_kind().definition().map(|it| it.heading)
     }
 }
@@ -145,7 +147,7 @@ impl<'a> RunKind<'a> {
     pub(crate) fn title(self) -> Option<&'a str> {
         match self {
             Self::Drawing(_, plan) if !plan.title.is_empty() => Some(&plan.title),
-            _ => self.definition().map(|it| translate(it.heading.title)),
+            _ => self.definition().map(|it| translate(&it.title)),
         }
     }
 

@@ -37,7 +37,7 @@ pub fn flip(model: &mut Model, fault: &str, held: bool) {
 pub(super) struct Explainer {
     pub explain: fn(&Model, EventId) -> Option<Explanation>,
     pub questions: fn(&Model) -> Vec<Question>,
-    pub reviewed_scenario: fn(&Model) -> Option<&'static Scenario>,
+    pub reviewed_scenario: fn(&Model) -> Option<&Scenario>,
     pub cause: for<'p> fn(&Model, &'p [Property]) -> Option<safeguards::Blame<'p>>,
     pub struck_start: fn(&Model) -> Option<RunSpec>,
 }
@@ -56,7 +56,7 @@ late! {
     pub fn provide_fitting;
 
     pub(super) const EXPLAINER: Late<Explainer> = Explainer {
-        explain: |model, event| rules::replay(model)?.explain(event),
+        explain: |model, event| rules::of_event(&*rules::replay(model)?, event),
         questions: questions::list,
         reviewed_scenario: safeguards::reviewed_scenario,
         cause: safeguards::cause,

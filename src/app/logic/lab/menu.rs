@@ -6,7 +6,7 @@ use lightcone_course::{protocols, scenes};
 use lightcone_words::{say, translate};
 
 use crate::Model;
-use crate::logic::address::route::Route;
+use crate::logic::address::route::{ProtocolRoute, Route, RuleMode};
 use crate::logic::queries;
 use crate::logic::queries::controls::LOG;
 use crate::logic::queries::subject::Subject;
@@ -95,7 +95,7 @@ pub fn groups(model: &Model) -> Vec<Group> {
     groups
 }
 
-/// Returns the gallery's cards: the user's drawing, the satellites and the protocols.
+/// Returns the gallery's cards: the user's drawing and algorithm, the satellites and the protocols.
 pub fn cards(model: &Model) -> Vec<Card> {
     let satellites = Card {
         id: scenes::debris::ID,
@@ -110,13 +110,20 @@ pub fn cards(model: &Model) -> Vec<Card> {
         summary: translate(heading.summary),
         is_current: current == Some(heading.id),
     };
-    let drawing = protocols::heading(scenes::drawing::ID).map(card);
-    drawing.into_iter().chain([satellites]).chain(protocols::headings().iter().map(card)).collect()
+    let own =
+        [scenes::drawing::ID, scenes::algorithm::ID].into_iter().filter_map(protocols::heading).map(card);
+    own.chain([satellites]).chain(protocols::headings().iter().map(card)).collect()
 }
 
 /// Returns the URL fragment that opens the card `id`.
 pub fn address(id: &str) -> String {
-    if id == scenes::drawing::ID { Route::Draw(None).to_fragment() } else { format!("#home/{id}") }
+    match id {
+        scenes::drawing::ID => Route::Draw(None).to_fragment(),
+        scenes::algorithm::ID => {
+            ProtocolRoute { rule: RuleMode::Edit, ..ProtocolRoute::bare(id) }.to_fragment()
+        }
+        _ => ProtocolRoute::bare(id).to_fragment(),
+    }
 }
 
 fn featured() -> Group {

@@ -14,7 +14,7 @@ use crate::{Model, ViewAs};
 
 /// A moment of the open protocol's run. Of those that apply, the first in this order is on screen. Dragging or zooming
 /// the diagram never changes it.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub enum Moment {
     /// Just before the step that an open question of *Predict* asks about.
     Question,

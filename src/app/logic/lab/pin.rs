@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use lightcone_course::scenes::{Verdict, struck};
 use lightcone_engine::base::{NodeId, TrueTime};
-use lightcone_engine::sim::Position;
+use lightcone_engine::sim::{Position, Word};
 use lightcone_words::{say, translate};
 
 pub use self::difference::Difference;
@@ -110,19 +110,19 @@ pub struct Suggestion {
     change: Change,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 enum Change {
     /// Chooses the defence with this dial value against this fault.
     Defence(&'static str, i64),
     /// Opens the scenario with this ID.
-    Scenario(&'static str),
+    Scenario(Word),
 }
 
 impl Suggestion {
     /// Makes the change.
     pub fn apply(&self, model: &mut Model) {
-        match self.change {
-            Change::Defence(fault, value) => defence::choose(model, fault, value),
+        match &self.change {
+            Change::Defence(fault, value) => defence::choose(model, fault, *value),
             Change::Scenario(id) => {
                 if let Err(why) = scenario::open(model, id) {
                     model.notice(why);
@@ -278,9 +278,9 @@ fn suggestions(model: &Model) -> Vec<Suggestion> {
         return all;
     }
     let active = scenario::active(model);
-    for heading in scenario::offered(model).into_iter().filter(|it| Some(*it) != active) {
+    for heading in scenario::offered(model).into_iter().filter(|it| Some(it) != active.as_ref()) {
         all.push(Suggestion {
-            name: translate(heading.name).to_owned(),
+            name: translate(&heading.name).to_owned(),
             change: Change::Scenario(heading.id),
         });
     }

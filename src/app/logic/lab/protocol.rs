@@ -137,6 +137,11 @@ pub fn open_link(model: &mut Model, text: &str) -> bool {
         Some(_) if drawing::open_address(model, &link) => return true,
         Some(plan) => protocols::of_drawing(plan),
         None if is_run_of(&protocol, &link.spec) => protocol,
+        None if link.spec.scene.id == protocol.run.spec.scene.id
+            && let Some(other) = protocols::of_own_work(&link.spec) =>
+        {
+            other
+        }
         None => return false,
     };
     model.change_run(ChangeKind::Edit, |model| {
@@ -146,12 +151,12 @@ pub fn open_link(model: &mut Model, text: &str) -> bool {
     true
 }
 
-/// Returns whether `run` simulates the protocol's scene with the same drawing, or a former program of the protocol.
+/// Returns whether `run` simulates the protocol's scene with the same drawing or algorithm, or a former program of the protocol.
 pub(crate) fn is_run_of(protocol: &Protocol, run: &RunSpec) -> bool {
     let start = &protocol.run.spec;
     match run.program() {
         Some(text) => protocol.heading.has_program(text),
-        None => start.scene.id == run.scene.id && start.drawing() == run.drawing(),
+        None => start.has_same_source(run),
     }
 }
 
@@ -166,9 +171,9 @@ pub(crate) fn attach(model: &mut Model, protocol: Arc<Protocol>) {
     }
 }
 
-/// Makes a run that has just been opened or restored a run of its drawing, if it has one.
-pub(crate) fn attach_drawing(model: &mut Model) {
-    if let Some(protocol) = model.session.spec().drawing().map(protocols::of_drawing) {
+/// Makes a run that has just been opened or restored a run of its drawing or algorithm, if it has one.
+pub(crate) fn attach_own_work(model: &mut Model) {
+    if let Some(protocol) = protocols::of_own_work(model.session.spec()) {
         model.page.title.clear();
         attach(model, protocol);
     }
@@ -221,8 +226,8 @@ pub(crate) fn changes_nodes(model: &Model, run: &RunSpec) -> bool {
     model.protocol.is_some() && run.setup().nodes.len() != model.engine().setup().nodes.len()
 }
 
-/// Shows `run`, which has another number of nodes, with the user's actions. `status` describes the change.
-pub(crate) fn resize(model: &mut Model, run: RunSpec, status: String) {
+/// Shows `run`, which has another text or another number of nodes, with the user's actions. `status` describes the change.
+pub(crate) fn rebuild(model: &mut Model, run: RunSpec, status: String) {
     let Some(Carried { run, notices, .. }) = carrier(model).map(|it| it.carry(run)) else { return };
     replace(model, &run, [vec![status], notices].concat().join(" "), hold::is_held(model));
 }
@@ -359,8 +364,8 @@ pub(crate) fn caption(model: &Model) -> Option<Caption> {
     }
     if !shows_verdict(model) {
         let is_untouched = empty::is_idle(model) && model.position().turn == 0;
-        let text = if is_untouched { Some(say!("empty.hint")) } else { scenario::caption(model) };
-        return text.map(|text| Caption { text: text.to_owned(), is_failure: false });
+        let text = if is_untouched { Some(say!("empty.hint").into()) } else { scenario::caption(model) };
+        return text.map(|text| Caption { text: text.to_string(), is_failure: false });
     }
     let all = properties(model);
     let mut failed = failure(&all);
@@ -380,7 +385,7 @@ pub(crate) fn caption(model: &Model) -> Option<Caption> {
         let sentences: Vec<&str> = news.as_deref().into_iter().chain([say!("protocol.all-hold")]).collect();
         return Some(Caption { text: sentences.join(" "), is_failure: false });
     };
-    let name = property.name;
+    let name = &property.name;
     let verdict = match failed {
         Some(_) if property.is_blocked => say!("protocol.blocked", name),
         Some(_) => say!("protocol.violated", name),

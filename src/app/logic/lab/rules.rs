@@ -1,6 +1,5 @@
 //! The rule behind each step of the open protocol's run.
 
-mod choices;
 pub mod defence;
 mod explanation;
 pub mod panel;
@@ -8,33 +7,25 @@ pub mod predict;
 
 use std::sync::Arc;
 
-use lightcone_course::protocols::rules::{self, Handler, Role, Rules};
-pub use lightcone_course::protocols::rules::{Outcome, ShownLine};
+use lightcone_course::protocols::rules::Rulebook;
+pub use lightcone_course::protocols::rules::{
+    Choice, Explanation, Listing, Outcome, Replay, StateChange, TracedLine,
+};
 use lightcone_engine::base::EventId;
-use lightcone_engine::sim::{Act, EventKind};
+use lightcone_engine::sim::EventKind;
 
-pub use self::choices::Choice;
-pub use self::explanation::{Explanation, StateChange};
+pub use self::explanation::of_event;
 use super::protocol;
 use crate::Model;
-pub use crate::state::lab::replay::Replay;
 
 /// Returns the rules of the open protocol, if it has any and they have loaded.
-pub fn of(model: &Model) -> Option<&'static Rules> {
-    rules::of(protocol::current(model)?.heading.id).ok()
+pub fn of(model: &Model) -> Option<&Arc<dyn Rulebook>> {
+    protocol::current(model)?.rulebook()
 }
 
-/// Returns the handlers that *All rules* lists for `role`. A deliberate mistake is a rare flag that a command of the
-/// same name sets. A handler whose first line names one appears only in a run that has the command.
-pub fn listed(model: &Model, role: &'static Role) -> Vec<&'static Handler> {
-    let mut handlers = Vec::from_iter(&role.handlers);
-    for mistake in role.state.iter().filter(|it| it.is_rare && role.handler(it.name).is_some()) {
-        let mut actions = model.engine().tape().actions().iter();
-        if !actions.any(|it| matches!(&it.act, Act::Order { what, .. } if what == mistake.name)) {
-            handlers.retain(|it| !it.lines[0].text.contains(mistake.name));
-        }
-    }
-    handlers
+/// Returns what *All rules* lists.
+pub fn listed(model: &Model) -> Vec<Listing> {
+    of(model).map(|rules| rules.listing(model.engine().tape())).unwrap_or_default()
 }
 
 /// Explains an event of the open protocol's whole run, which may lie beyond the current position.
@@ -64,6 +55,6 @@ pub fn replay(model: &Model) -> Option<Arc<Replay>> {
     let (rules, trace) = (of(model)?, protocol::whole_trace(model)?);
     let mut cached = model.protocol.as_ref()?.replay.borrow_mut();
     cached.take_if(|(revision, _)| *revision != model.revision());
-    let repeat = || (model.revision(), Replay::of(rules, model.spec(), trace).map(Arc::new));
+    let repeat = || (model.revision(), Replay::of(Arc::clone(rules), model.spec(), trace).map(Arc::new));
     cached.get_or_insert_with(repeat).1.clone()
 }

@@ -9,10 +9,12 @@ use lightcone_course::protocols::rules::{self, ReviewedRun, Safeguard};
 use lightcone_course::protocols::{Property, Protocol, Scenario};
 use lightcone_course::scenes::struck::dial_name;
 use lightcone_course::scenes::{RunSpec, Verdict};
+use lightcone_engine::sim::Word;
 use lightcone_words::{say, translate};
 
 pub use self::of_run::struck_in;
 use self::of_run::{restore, restored_run};
+use super::kind::Features;
 use super::rules::panel;
 use super::{loaded, pin, protocol, scenario, search, settings};
 use crate::state::msg::view::InstrumentMsg;
@@ -26,13 +28,15 @@ pub type Blame<'p> = (&'p Property, &'static str);
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Notice {
     /// The struck safeguards, except those that the protocol starts without.
-    pub struck: Vec<&'static Safeguard>,
+    pub struck: Vec<Safeguard>,
     /// The companion settings that differ from the healthy start, such as "No-op: Off".
     pub companions: Vec<String>,
     /// The safeguard whose reviewed run is open, and the translated reason for the rule.
-    pub why: Option<(&'static Safeguard, &'static str)>,
+    pub why: Option<(Safeguard, &'static str)>,
     /// Whether the run can be pinned against the same actions with the safeguards that it fails without.
     pub offers_comparison: bool,
+    /// Whether each safeguard has a reviewed run.
+    pub has_reviewed_runs: bool,
     /// Whether a task forbids changes and reviewed runs.
     pub is_locked: bool,
 }
@@ -48,14 +52,14 @@ pub fn may_be_struck(model: &Model) -> bool {
 }
 
 /// Returns the open protocol's safeguards, or none until its rules have loaded.
-pub fn all(model: &Model) -> &'static [Safeguard] {
-    super::rules::of(model).map_or(&[], |rules| &rules.safeguards)
+pub fn all(model: &Model) -> &[Safeguard] {
+    protocol::current(model).map_or(&[], |open| open.safeguards())
 }
 
 /// Returns the safeguard `id` of the open protocol, and whether it is struck.
-pub fn find(model: &Model, id: &str) -> Option<(&'static Safeguard, bool)> {
-    let safeguard = super::rules::of(model)?.safeguard(id)?;
-    Some((safeguard, safeguard.is_struck(model.session.spec())))
+pub fn find(model: &Model, id: &str) -> Option<(Safeguard, bool)> {
+    let safeguard = all(model).iter().find(|it| it.id == id)?;
+    Some((safeguard.clone(), safeguard.is_struck(model.session.spec())))
 }
 
 /// Describes the struck safeguards of the open protocol.
@@ -64,7 +68,7 @@ pub fn notice(model: &Model) -> Notice {
         return Notice::default();
     };
     let (struck, mut companions) = (struck_in(open, run), Vec::new());
-    for (name, value) in struck.iter().flat_map(|it| run.companions(&dial_name(it.id), 1)) {
+    for (name, value) in struck.iter().flat_map(|it| run.companions(&dial_name(&it.id), 1)) {
         if run.settings().dials.get(name) == Some(&value)
             && let Some(text) = settings::describe_change(model, name, &open.run.spec)
             && !companions.contains(&text)
@@ -72,9 +76,17 @@ pub fn notice(model: &Model) -> Notice {
             companions.push(text);
         }
     }
-    let why = reviewed(model).map(|(safeguard, run)| (safeguard, translate(run.why)));
+    let why = reviewed(model).map(|(safeguard, run)| (safeguard.clone(), translate(run.why)));
     let offers_comparison = !blamed(model).is_empty() && pin::is_offered(model) && !pin::is_on(model);
-    Notice { struck, companions, why, offers_comparison, is_locked: model.features().is_task }
+    let Features { has_named_address, is_task, .. } = model.features();
+    Notice {
+        struck,
+        companions,
+        why,
+        offers_comparison,
+        has_reviewed_runs: has_named_address,
+        is_locked: is_task,
+    }
 }
 
 /// Strikes out or restores `safeguard`, as one undo step. The user's actions stay with their events.
@@ -91,7 +103,7 @@ pub fn set(model: &mut Model, safeguard: &Safeguard, is_struck: bool) {
     let start = protocol::current(model).map_or(&run, |open| &open.run.spec);
     let changed = if is_struck { safeguard.strike_after(start, &run) } else { safeguard.restore(&run) };
     let Ok(changed) = changed else { return };
-    let title = translate(safeguard.title);
+    let title = translate(&safeguard.title);
     let says = if is_struck { say!("safeguard.struck", title) } else { say!("safeguard.restored", title) };
     model.rerun(changed.settings().clone(), Change { says, fault: None, dial: None });
     model.finish_rerun();
@@ -107,7 +119,7 @@ pub fn flip(model: &mut Model, id: &str) {
     {
         model.view.selection = Selection::Event(event);
     }
-    set(model, safeguard, !is_struck);
+    set(model, &safeguard, !is_struck);
     if !is_struck && protocol::failure(&protocol::properties(model)).is_some() {
         model.view.selection = Selection::Nothing;
     }
@@ -130,17 +142,17 @@ pub fn play(model: &mut Model, reviewed: &ReviewedRun) {
 }
 
 /// Returns the reviewed run that is open, if any, with its safeguard.
-fn reviewed(model: &Model) -> Option<(&'static Safeguard, &'static ReviewedRun)> {
+fn reviewed(model: &Model) -> Option<(&Safeguard, &ReviewedRun)> {
     if !model.features().has_named_address {
         return None;
     }
-    let id = protocol::current(model)?.heading.id;
+    let open = protocol::current(model)?;
     let struck = all(model).iter().filter(|it| it.is_struck(model.session.spec()));
-    let mut runs = struck.filter_map(|it| Some((it, rules::reviewed(id, it.id).ok()?)));
+    let mut runs = struck.filter_map(|it| Some((it, open.reviewed(&it.id).ok()?)));
     runs.find(|(_, it)| model.session.is_run_of(&it.scenario.run))
 }
 
-pub(super) fn reviewed_scenario(model: &Model) -> Option<&'static Scenario> {
+pub(super) fn reviewed_scenario(model: &Model) -> Option<&Scenario> {
     reviewed(model).map(|(_, run)| &run.scenario)
 }
 
@@ -152,9 +164,17 @@ pub fn refresh(model: &mut Model) {
 }
 
 /// Returns the safeguards whose absence the open run shows, if it is a reviewed run or one that a search has found.
-fn blamed(model: &Model) -> Vec<&'static Safeguard> {
+/// An algorithm has no reviewed runs, so any failure counts that its strikes cause.
+fn blamed(model: &Model) -> Vec<Safeguard> {
     match reviewed(model) {
-        Some((safeguard, _)) => vec![safeguard],
+        Some((safeguard, _)) => vec![safeguard.clone()],
+        None if let (Some(open), Some(_)) =
+            (protocol::current(model), model.session.spec().algorithm_text()) =>
+        {
+            let all = protocol::properties(model);
+            let is_caused = protocol::failure(&all).is_some() && cause(model, &all).is_some();
+            if is_caused { struck_in(open, model.session.spec()) } else { Vec::new() }
+        }
         None => search::request::report(model).map(|it| it.blamed.clone()).unwrap_or_default(),
     }
 }
@@ -174,7 +194,7 @@ pub fn compare(model: &mut Model) {
 
 /// Returns the IDs of the properties that hold in `run` with the `struck` safeguards restored. There are none unless
 /// the same actions then do no harm.
-pub fn protected(protocol: &Protocol, run: &RunSpec, struck: &[&Safeguard]) -> Vec<&'static str> {
+pub fn protected(protocol: &Protocol, run: &RunSpec, struck: &[Safeguard]) -> Vec<Word> {
     if struck.is_empty() {
         return Vec::new();
     }
@@ -184,12 +204,12 @@ pub fn protected(protocol: &Protocol, run: &RunSpec, struck: &[&Safeguard]) -> V
     if properties.iter().any(|it| it.verdict != Verdict::Holds) {
         return Vec::new();
     }
-    properties.iter().map(|it| it.id).collect()
+    properties.into_iter().map(|it| it.id).collect()
 }
 
 /// Returns the failure among `all` that restoring the `struck` safeguards prevents, and the sentence that says so.
 /// `protected` is the result of [`protected`].
-pub fn blame<'p>(all: &'p [Property], struck: &[&Safeguard], protected: &[&str]) -> Option<Blame<'p>> {
+pub fn blame<'p>(all: &'p [Property], struck: &[Safeguard], protected: &[Word]) -> Option<Blame<'p>> {
     let candidates = || all.iter().filter(|it| protected.contains(&it.id));
     let property =
         candidates().find(|it| it.is_harmful()).or_else(|| candidates().find(|it| it.is_blocked))?;
@@ -206,7 +226,7 @@ pub(super) fn cause<'p>(model: &Model, all: &'p [Property]) -> Option<Blame<'p>>
     let mut struck = struck_in(&open.protocol, model.session.spec());
     struck.retain(|it| it.setting().is_none());
     if struck.is_empty() {
-        struck.extend(reviewed(model).map(|(safeguard, _)| safeguard));
+        struck.extend(reviewed(model).map(|(safeguard, _)| safeguard.clone()));
     }
     let mut cached = open.protected.borrow_mut();
     cached.take_if(|(revision, _)| *revision != model.revision());
@@ -218,7 +238,7 @@ pub(super) fn cause<'p>(model: &Model, all: &'p [Property]) -> Option<Blame<'p>>
 pub(super) fn struck_start(model: &Model) -> Option<RunSpec> {
     let open = protocol::current(model)?;
     let struck = match reviewed(model) {
-        Some((safeguard, _)) => vec![safeguard],
+        Some((safeguard, _)) => vec![safeguard.clone()],
         None if scenario::active(model).is_some() => return None,
         None => struck_in(open, model.session.spec()),
     };

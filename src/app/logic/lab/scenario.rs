@@ -8,6 +8,7 @@ use lightcone_course::protocols::rules::SCENARIO_PREFIX;
 pub use lightcone_course::protocols::{KeyEvent, ScenarioHeading};
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::NodeId;
+use lightcone_engine::sim::Word;
 use lightcone_words::{say, translate};
 
 use super::undo::ChangeKind;
@@ -74,7 +75,7 @@ pub(crate) fn play(model: &mut Model, scenario: &Scenario) {
     model.change_run(ChangeKind::Restart, |model| {
         // The title is about the run that is replaced.
         model.page.title.clear();
-        replace_run(model, &scenario.run, say!("scenario.opened", name = translate(scenario.heading.name)));
+        replace_run(model, &scenario.run, say!("scenario.opened", name = translate(&scenario.heading.name)));
     });
     match key_turns(model).first() {
         // The pinned run is shown whole, and so is the run that it is compared with.
@@ -91,14 +92,14 @@ fn current(model: &Model) -> Option<&Scenario> {
     // Testing for the healthy run first avoids simulating the scenarios when a protocol opens.
     let open =
         protocol::current(model).filter(|_| !model.features().is_task && !protocol::is_unchanged(model))?;
-    let mut scenarios = open.scenarios().into_iter().filter_map(|heading| open.scenario(heading.id).ok());
+    let mut scenarios = open.scenarios().into_iter().filter_map(|heading| open.scenario(&heading.id).ok());
     let own = scenarios.find(|scenario| model.session.is_run_of(&scenario.run));
     own.or_else(|| (loaded::EXPLAINER.get().ok()?.reviewed_scenario)(model))
 }
 
 /// Returns the scenario whose run is open, if any.
 pub fn active(model: &Model) -> Option<ScenarioHeading> {
-    current(model).map(|scenario| scenario.heading)
+    current(model).map(|scenario| scenario.heading.clone())
 }
 
 /// Returns the key events of the active scenario in order, including those after the current position.
@@ -125,18 +126,18 @@ fn shown_index(model: &Model) -> Option<usize> {
 
 /// Returns the key event on screen, if any.
 pub(crate) fn shown_key(model: &Model) -> Option<KeyEvent> {
-    key_events(model).get(shown_index(model)?).copied()
+    key_events(model).get(shown_index(model)?).cloned()
 }
 
 /// Returns the caption of the key event on screen, if any.
-pub(crate) fn caption(model: &Model) -> Option<&'static str> {
+pub(crate) fn caption(model: &Model) -> Option<Word> {
     shown_key(model).map(|key| key.caption)
 }
 
 /// Says which key event is on screen, if any.
 pub(crate) fn progress(model: &Model) -> Option<String> {
     let (scenario, index) = (current(model)?, shown_index(model)?);
-    let (name, n, all) = (translate(scenario.heading.name), index + 1, scenario.key_event_count());
+    let (name, n, all) = (translate(&scenario.heading.name), index + 1, scenario.key_event_count());
     // The notice above the headline already names a safeguard's run.
     Some(match scenario.heading.id.starts_with(SCENARIO_PREFIX) {
         true if n == all => say!("safeguard.last-stop").to_owned(),

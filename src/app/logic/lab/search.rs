@@ -3,15 +3,18 @@
 //! This code is loaded on demand. Code that loads earlier calls only [`request`].
 
 pub mod request;
+pub mod what_if;
 
 use std::sync::Arc;
 
 use lightcone_course::protocols::Protocol;
-use lightcone_course::protocols::search::{Failure, Goal, Question, Search, Stall, Tried, fitted_budget};
+use lightcone_course::protocols::search::{
+    Failure, Finding, Goal, Question, Search, Stall, Tried, fitted_budget,
+};
 use lightcone_course::scenes::{Notes, RunSpec};
 use lightcone_diagram::words::{carried, without_margin};
 use lightcone_engine::base::{Duration, NodeId, Seed};
-use lightcone_engine::sim::{Act, Engine, MessageRef};
+use lightcone_engine::sim::{Act, Engine, MessageRef, Word};
 use lightcone_words::{say, translate};
 
 use super::matrix::thousands;
@@ -21,14 +24,15 @@ use crate::state::titles;
 use crate::{Model, message_named};
 
 /// Returns the question whether `run` can fail, with the protocol's default budget fitted to the run's length.
-pub fn question(protocol: &Arc<Protocol>, mut run: RunSpec, property: Option<&'static str>) -> Question {
+pub fn question(protocol: &Arc<Protocol>, mut run: RunSpec, property: Option<&str>) -> Question {
     run.set_notes(Notes::default());
     Question {
         protocol: Arc::clone(protocol),
         struck: safeguards::struck_in(protocol, &run),
         budget: fitted_budget(protocol, &run, protocol.aim.search_runs()),
         run,
-        property,
+        property: property.map(|id| id.to_owned().into()),
+        needs_violation: false,
         seed: Seed(1),
         restore: safeguards::of_run::restored_run,
         task: None,
@@ -37,7 +41,9 @@ pub fn question(protocol: &Arc<Protocol>, mut run: RunSpec, property: Option<&'s
 
 /// Returns the question of the search that the user is waiting for, if any.
 pub fn asked(model: &Model) -> Option<Question> {
-    Some(question(protocol::current(model)?, model.spec(), request::pending(model)?.property))
+    let (open, request) = (protocol::current(model)?, request::pending(model)?);
+    let property = request.property.and_then(|index| Some(open.property_names().get(index)?.1));
+    Some(question(open, model.spec(), property.map(Word::as_str)))
 }
 
 /// Ends `request` with the result of its `search`, unless it has been cancelled. A failing run replaces the user's as one
@@ -46,8 +52,13 @@ pub fn finish(model: &mut Model, request: Request, search: &Search) {
     if request::pending(model) != Some(request) {
         return;
     }
-    let (question, failure) = (search.question(), search.failure());
-    let summary = summary(question, failure.as_ref(), search.tried());
+    let failure = search.failure();
+    let summary = conclusion(search, failure.as_ref());
+    show(model, search.question(), failure, summary);
+}
+
+/// Reports the result of a search for `question`, and opens its `failure` if it has one.
+fn show(model: &mut Model, question: &Question, failure: Option<Failure>, summary: String) {
     let mut report = Report { run: model.spec(), summary, is_found: false, actions: vec![], blamed: vec![] };
     if let Some(failure) = failure {
         let is_own = model.session.is_run_of(&failure.run);
@@ -81,6 +92,42 @@ pub fn progress(goal: Goal) -> &'static str {
     }
 }
 
+/// Extends the [`summary`] of a search that has found no `failure` in an algorithm with what it has left untested.
+pub fn conclusion(search: &Search, failure: Option<&Failure>) -> String {
+    let mut sentences = vec![summary(search.question(), failure, search.tried())];
+    let Some(coverage) = search.coverage().filter(|_| failure.is_none()) else { return sentences.concat() };
+    if !coverage.never_held.is_empty() {
+        let names = titles::listed(&Vec::from_iter(coverage.never_held.iter().map(Word::as_str)));
+        sentences[0] = say!("find.never-held", names, runs = runs(search.tried()));
+    }
+    sentences.push(match coverage.faults.as_str() {
+        "" => say!("find.no-faults").to_owned(),
+        faults => say!("find.own-faults", faults),
+    });
+    if !coverage.has_properties {
+        sentences.push(say!("find.no-property").to_owned());
+    }
+    let numbers = Vec::from_iter(coverage.never_run.iter().map(u32::to_string));
+    let lines = titles::listed(&Vec::from_iter(numbers.iter().map(String::as_str)));
+    match numbers.len() {
+        0 => {}
+        1 => sentences.push(say!("find.line-never-ran", lines)),
+        _ => sentences.push(say!("find.lines-never-ran", lines)),
+    }
+    sentences.join(" ")
+}
+
+/// Says what the trial of a strike has found, as a clause such as "violates Agreement".
+pub fn finding(protocol: &Protocol, finding: &Finding) -> String {
+    match finding {
+        Finding::Violates(it) => say!("find.violates", name = protocol.property_name(&it.property)),
+        Finding::Errs(_) => say!("find.errs").to_owned(),
+        Finding::Blocks(it) => say!("find.blocks", name = protocol.property_name(&it.property)),
+        Finding::Prevents(name) => say!("find.prevents", name),
+        Finding::Nothing => say!("find.nothing").to_owned(),
+    }
+}
+
 /// Says what a search has found, or else what it has tried.
 pub fn summary(question: &Question, failure: Option<&Failure>, tried: Tried) -> String {
     let mut sentences = match failure {
@@ -103,7 +150,7 @@ pub fn summary(question: &Question, failure: Option<&Failure>, tried: Tried) -> 
 }
 
 fn found(question: &Question, failure: &Failure, tried: Tried) -> Vec<String> {
-    let name = property_name(&question.protocol, failure.property);
+    let name = question.protocol.property_name(&failure.property);
     let breaks = if failure.is_blocked { say!("find.blocks", name) } else { say!("find.violates", name) };
     if failure.is_own {
         return vec![say!("find.only-own", breaks, runs = runs(tried))];
@@ -114,6 +161,9 @@ fn found(question: &Question, failure: &Failure, tried: Tried) -> Vec<String> {
         1 => say!("find.one-fault", breaks),
         faults => say!("find.faults", breaks, faults),
     }];
+    if failure.run.seed != question.run.seed {
+        sentences.push(say!("find.other-seed", seed = failure.run.seed.0));
+    }
     if failure.faults > 1 && failure.survives_singles {
         sentences.push(say!("find.no-single", single = thousands(tried.single)));
     }
@@ -123,9 +173,9 @@ fn found(question: &Question, failure: &Failure, tried: Tried) -> Vec<String> {
 fn not_found(question: &Question, tried: Tried) -> Vec<String> {
     let mut sentences = Vec::from_iter(tried.own_stall.map(|stall| own_stall(question, stall)));
     let runs = runs(tried);
-    sentences.push(match question.property {
+    sentences.push(match &question.property {
         _ if tried.own_stall.is_some() => say!("find.no-other", runs),
-        Some(id) => say!("find.no-failure-of", name = property_name(&question.protocol, id), runs),
+        Some(id) => say!("find.no-failure-of", name = question.protocol.property_name(id), runs),
         None => say!("find.no-failure", runs),
     });
     if tried.stalled > 0 && tried.own_stall.is_none() {
@@ -138,7 +188,7 @@ fn not_found(question: &Question, tried: Tried) -> Vec<String> {
 }
 
 fn own_stall(question: &Question, Stall { property, crashed }: Stall) -> String {
-    let (name, start) = (property_name(&question.protocol, property), question.run.start());
+    let (name, start) = (translate(question.protocol.property_names()[property].0), question.run.start());
     let down = NodeId::first(start.trace().nodes()).filter(|node| (crashed >> node.0) & 1 == 1);
     let nodes = titles::listed(&Vec::from_iter(down.map(|node| start.trace().shown_name(node))));
     if crashed == 0 { say!("find.own-cut-off", name) } else { say!("find.own-crashed", name, nodes) }
@@ -155,10 +205,6 @@ fn runs(tried: Tried) -> String {
         n => say!("find.random-runs", n = thousands(n)),
     };
     titles::listed(&[single.as_str(), random.as_str()])
-}
-
-fn property_name(protocol: &Protocol, id: &'static str) -> &'static str {
-    protocol.property_names().into_iter().find(|it| it.1 == id).map_or(id, |it| translate(it.0))
 }
 
 /// Describes the faults, repairs and commands of a run that a search has found, each with its time.

@@ -7,7 +7,6 @@
 mod flow;
 mod guard;
 mod panel;
-mod reason;
 pub mod work;
 
 use std::sync::Arc;

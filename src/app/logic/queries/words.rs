@@ -156,6 +156,9 @@ pub fn event_sentence(model: &Model, event: EventId) -> String {
             }
         }
         EventKind::Timer => say!("said.s-timer-runs-out", name, label),
+        EventKind::Decide if model.session.spec().algorithm_text().is_some() => {
+            say!("said.announces", name, label)
+        }
         EventKind::Decide => say!("said.decides", name, label),
         // A label such as `writes to disk` already names the action.
         EventKind::Write if label.starts_with("writes ") => say!("caption.at-node", name, what = label),

@@ -229,6 +229,8 @@ table! {
     EARLIER_FIGURE: Key = "figure", Learner, Draft;
     /// A draft of a figure, by draft ID.
     FIGURE: Family = "figure-", Learner, Draft;
+    /// A draft of an algorithm in pseudocode, by draft ID.
+    ALGORITHM: Family = "algorithm-", Learner, Draft;
     /// A draft of a program, by draft ID.
     PROGRAM: Family = "program-", Learner, Draft;
     /// A learner's text that was replaced, or that two tabs edited, by `KEY/TIME`.

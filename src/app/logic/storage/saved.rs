@@ -10,7 +10,7 @@ use std::fmt;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
 use lightcone_course::protocols;
-use lightcone_course::scenes::RunSpec;
+use lightcone_course::scenes::{RunSpec, algorithm};
 use lightcone_engine::base::{Duration, map_of};
 use lightcone_engine::sim::Position;
 use lightcone_words::say;
@@ -108,8 +108,8 @@ pub fn save(model: &Model) -> String {
         let link = Link { spec, position: branch.furthest, view, format: FORMAT, hash: String::new() };
         let parent = branch.parent.map(|(parent, at)| (parent.0, at.turn, at.actions as u32));
         let mut fields = Fields::of(&link);
-        // The program or drawing is stored only once, with the first branch.
-        if id.0 > 0 && (link.spec.program().is_some() || link.spec.drawing().is_some()) {
+        // The text is stored only once, with the first branch.
+        if id.0 > 0 && link.spec.text().is_some() {
             fields.scene.clear();
         }
         (fields, parent)
@@ -187,6 +187,13 @@ pub fn saved_program(text: &str) -> Option<String> {
     fields.check().ok()?.spec.program().map(str::to_owned)
 }
 
+/// Returns whether a saved session runs an algorithm, whose language must load before it is restored.
+pub fn has_saved_algorithm(text: &str) -> bool {
+    let saved = decode(text).ok().and_then(|bytes| unpack_with_view::<Saved, i64>(&bytes).ok());
+    let first = saved.and_then(|(saved, _)| saved.branches.into_iter().next());
+    first.is_some_and(|(fields, _)| fields.scene.split('\n').next() == Some(algorithm::ID))
+}
+
 fn decode(text: &str) -> Result<Vec<u8>, BadSession> {
     let bad = |why: &str| BadSession(why.to_owned());
     let body = text.strip_prefix(PREFIX).ok_or_else(|| bad(say!("saved.it-is-not-a")))?;
@@ -232,7 +239,7 @@ fn restore_with(text: &str, apply_defaults: fn(&mut RunSpec, &mut View)) -> Resu
     {
         protocol::attach(&mut model, open);
     } else {
-        protocol::attach_drawing(&mut model);
+        protocol::attach_own_work(&mut model);
     }
     let title = model.saved_sessions.remove(TITLE).unwrap_or_default();
     address::set_title(&mut model, &title);

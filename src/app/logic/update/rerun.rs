@@ -38,7 +38,7 @@ impl Model {
             spec.set_notes(Notes { displaced, ..Notes::default() });
         }
         if protocol::changes_nodes(self, &spec) {
-            return protocol::resize(self, spec, change.says);
+            return protocol::rebuild(self, spec, change.says);
         }
         if let Pace::Planned(playing) = &self.pace {
             // Finish the step's playback first, since the change applies to its end.

@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use lightcone_course::protocols;
 use lightcone_course::scenes::{RunSpec, Scene};
 use lightcone_engine::sim::{Act, Ended, Position, Recording};
 use lightcone_words::say;
 
 use crate::state::comparing::runs::ComparedRuns;
+use crate::state::lab::protocol::OpenProtocol;
 use crate::state::lab::undo::UndoStack;
 use crate::state::lesson::LessonState;
 use crate::state::model::Model;
@@ -91,6 +93,11 @@ impl Model {
 
     /// Replaces the run with `spec`, which must be a run of the same scene, and moves to its start.
     pub(crate) fn load_run(&mut self, spec: &RunSpec) {
+        if spec.algorithm_text() != self.session.spec().algorithm_text() {
+            // A pinned run of the earlier text may have other nodes.
+            self.view.beside.rivals.clear();
+            self.protocol = protocols::of_own_work(spec).map(OpenProtocol::new);
+        }
         self.change_session(|session| session.load(spec));
     }
 

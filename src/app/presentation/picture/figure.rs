@@ -7,7 +7,7 @@ use lightcone_diagram as diagram;
 use lightcone_diagram::shape::Drawing;
 use lightcone_diagram::text::{self, TextView};
 use lightcone_diagram::{Broken, Source, Theme, Tone, Window, svg};
-use lightcone_engine::base::NodeId;
+use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{Ended, Engine};
 
 use crate::presentation::picture::{PictureCache, log_figure, spotlight, with_run};
@@ -116,9 +116,17 @@ pub(crate) fn lesson_stage(model: &Model, size: (f64, f64), is_vertical: bool) -
 
 /// Renders the run up to its current position as text, with one line per event and one column per lane.
 pub fn text(engine: &Engine, view: &View) -> String {
+    described_text(engine, view, &|event| diagram::words::what_happened(engine.trace(), event))
+}
+
+/// Like [`text`], but `describe` says what each event's node does.
+#[doc(hidden)]
+pub fn described_text(engine: &Engine, view: &View, describe: &dyn Fn(EventId) -> String) -> String {
     let seen = diagram::View::new(WIDTH, WIDTH);
     let columns = TextView { lanes: view.lanes.clone(), view_as: view.view_as, ..TextView::default() };
-    with_run(engine, &view.clock, seen.drawn_axis(), |source| text::write(source, &columns))
+    with_run(engine, &view.clock, seen.drawn_axis(), |source| {
+        text::write_described(source, &columns, describe)
+    })
 }
 
 /// Returns the height in pixels of a figure with `lanes` lanes.

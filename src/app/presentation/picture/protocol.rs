@@ -20,6 +20,7 @@ use std::sync::Arc;
 
 use lightcone_analysis::dots::Dots;
 use lightcone_course::protocols::Property;
+use lightcone_course::protocols::Remarks;
 use lightcone_course::scenes::{RunSpec, Verdict};
 use lightcone_diagram::{
     Broken, EventFilter, Folds, Rows, Spotlight, Stack, Staging, Tone, View, Window, stretched_for,
@@ -307,7 +308,11 @@ impl Preview {
         staging.separates_new_flights =
             !model.is_moving() && self.keys.is_empty() && model.features().has_named_address;
         if is_drawing {
-            staging.cards.iter_mut().take(model.engine().setup().nodes.len()).for_each(|card| card.job = "");
+            staging
+                .cards
+                .iter_mut()
+                .take(model.engine().setup().nodes.len())
+                .for_each(|card| card.job.clear());
         } else if !staging.cards.is_empty() && !staging.hides_cards {
             let subjects = self.subjects(model);
             self.cards.get_or_insert_with(|| Cards::new(model)).stage(model, &self.filter, subjects, staging);
@@ -334,7 +339,9 @@ impl Preview {
             super::drawing::label(&comparison, drawing::illustration::asked_event(model), &mut light);
         }
         if view.view_as == ViewAs::Outside {
-            quorums::label(model.trace(), &mut light);
+            if protocol::current(model).is_some_and(|it| it.lanes.remarks == Some(Remarks::Quorums)) {
+                quorums::label(model.trace(), &mut light);
+            }
             light.named_messages.extend(self.options.filter.named);
             if !is_drawing {
                 let keys = self.labelled_keys(model, view);
@@ -480,7 +487,7 @@ pub(super) fn violations(model: &Model) -> Vec<Broken> {
     }
     let mark = |property: Property| {
         let Verdict::Broken(Some(event)) = property.verdict else { return None };
-        let name = translate(property.name);
+        let name = translate(&property.name);
         let (says, tone) = match property.is_harmless() {
             true => (say!("protocol.harmless", name), Tone::Dim),
             false => (say!("protocol.violated", name), Tone::Lost),

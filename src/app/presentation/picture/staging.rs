@@ -36,7 +36,7 @@ impl Model {
     }
 
     /// Returns the role that the open protocol gives the node with the ID `node`, if any.
-    pub(crate) fn role_in_protocol(&self, node: &str) -> Option<&'static str> {
+    pub(crate) fn role_in_protocol(&self, node: &str) -> Option<&str> {
         protocol::current(self)?.lanes.role(node)
     }
 }
@@ -57,7 +57,9 @@ pub(crate) fn picking<'a>(model: &Model, engine: &'a Engine, at: TrueTime) -> St
     }
     camera::simplify(model, &mut staging);
     for card in &mut staging.cards {
-        card.job = model.role_in_protocol(engine.trace().name(card.node)).unwrap_or(card.job);
+        if let Some(role) = model.role_in_protocol(engine.trace().name(card.node)) {
+            role.clone_into(&mut card.job);
+        }
     }
     staging.seats = lesson::reserved_lanes(model);
     staging

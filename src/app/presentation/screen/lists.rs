@@ -189,7 +189,7 @@ pub fn branches(model: &Model) -> Vec<BranchRow> {
 pub fn cast(model: &Model) -> String {
     let (cards, lanes) = (model.staging().cards, &model.view.lanes);
     let shown = cards.iter().filter(|card| lanes.is_empty() || lanes.contains(&card.node));
-    let named = shown.map(|card| match card.job {
+    let named = shown.map(|card| match card.job.as_str() {
         "" => card.name.clone(),
         job => format!("{} ({})", card.name, lightcone_words::translate(job)),
     });

@@ -58,7 +58,7 @@ impl Ending {
 
     /// Returns whether `property`, which has failed in another run, fails in the same way in this one.
     pub(crate) fn shares(&self, property: &Property) -> bool {
-        self.failures().any(|it| (it.id, it.is_blocked) == (property.id, property.is_blocked))
+        self.failures().any(|it| (it.id.clone(), it.is_blocked) == (property.id.clone(), property.is_blocked))
     }
 
     /// Returns the first failure that `other` does not share.

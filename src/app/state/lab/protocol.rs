@@ -4,15 +4,15 @@ use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
 use lightcone_analysis::dots::Dots;
+use lightcone_course::protocols::rules::Replay;
 use lightcone_course::protocols::{KeyEvent, Property, Protocol};
 use lightcone_course::scenes::drawing::Plan;
 use lightcone_diagram::EventFilter;
 use lightcone_engine::base::{Duration, MessageId, TrueTime};
-use lightcone_engine::sim::{Position, Trace};
+use lightcone_engine::sim::{Position, Trace, Word};
 
 use crate::state::lab::effect::Baselines;
 use crate::state::lab::predict::Question;
-use crate::state::lab::replay::Replay;
 use crate::state::lab::search::{Report, Request};
 use crate::state::lab::task::OpenTask;
 use crate::state::lab::timeline::{Hold, Timeline};
@@ -81,7 +81,7 @@ pub(crate) struct OpenProtocol {
     /// The properties that were checked last.
     pub(crate) properties: RefCell<Option<(RunPoint, Vec<Property>)>>,
     /// The IDs of the properties that restoring the struck safeguards saves in the run that was judged last.
-    pub(crate) protected: RefCell<Option<(Revision, Vec<&'static str>)>>,
+    pub(crate) protected: RefCell<Option<(Revision, Vec<Word>)>>,
     /// The number of passes over a run that the caches have not saved.
     pub(crate) passes: Cell<usize>,
     /// Whether this is a pinned run, about which no sentence is shown.

@@ -10,8 +10,8 @@ use crate::state::session::revision::Revision;
 pub struct Request {
     /// The run from which the search starts.
     pub(crate) revision: Revision,
-    /// The ID of the property to break, or `None` for any.
-    pub(crate) property: Option<&'static str>,
+    /// The index of the property to break, or `None` for any.
+    pub(crate) property: Option<usize>,
 }
 
 /// The result of a search.
@@ -26,5 +26,5 @@ pub struct Report {
     /// The faults, repairs and commands of the run that was found.
     pub actions: Vec<String>,
     /// The struck safeguards, if they have caused the failure.
-    pub(crate) blamed: Vec<&'static Safeguard>,
+    pub(crate) blamed: Vec<Safeguard>,
 }

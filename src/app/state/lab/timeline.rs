@@ -169,8 +169,9 @@ impl Climax {
         while low < high {
             recording.seek(after_turn(recording.engine(), turn)).ok()?;
             let known = protocol.properties(run, recording.engine(), false);
-            let is_known =
-                |it: &Property| known.iter().any(|own| (own.id, own.verdict) == (it.id, it.verdict));
+            let is_known = |it: &Property| {
+                known.iter().any(|own| (own.id.clone(), own.verdict) == (it.id.clone(), it.verdict))
+            };
             if violated.iter().all(is_known) {
                 high = turn;
             } else {

@@ -26,6 +26,8 @@ pub(crate) struct PanelState {
     pub(crate) visibility: Visibility,
     /// Whether the panel lists the whole protocol instead of explaining a step.
     pub(crate) lists_all: bool,
+    /// Whether the panel is the editor, as long as an algorithm is open.
+    pub(crate) is_editing: bool,
     /// Whether the window has space for the panel beside the diagram.
     pub(crate) is_wide: bool,
     /// Whether the run is being presented.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use lightcone_engine::sim::{Codec, Settings, Tape};
+use lightcone_engine::sim::{Codec, Settings, Tape, Word};
 
 use super::block::{BlockError, Line, list};
 use super::expressions::Reader;
@@ -124,7 +124,7 @@ fn protocol(text: &str) -> Result<Arc<Protocol>, String> {
     protocols::load_start(all[index].id, version)
 }
 
-fn objective(protocol: &Protocol, text: &str) -> Result<(&'static str, Objective), String> {
+fn objective(protocol: &Protocol, text: &str) -> Result<(Word, Objective), String> {
     let endings =
         [(" breaks", Objective::Violate), (" is blocked", Objective::Block), (" holds", Objective::Restore)];
     let found = endings.into_iter().find_map(|(ending, it)| Some((text.strip_suffix(ending)?, it)));
@@ -132,7 +132,7 @@ fn objective(protocol: &Protocol, text: &str) -> Result<(&'static str, Objective
     let (name, objective) =
         found.ok_or_else(|| format!("{text:?} is not a goal; {SHOWS_FORM}, as in `{} breaks`", all[0].0))?;
     let index = find("property", name, &Vec::from_iter(all.iter().map(|it| candidate(it.0, it.1))))?;
-    Ok((all[index].1, objective))
+    Ok((all[index].1.clone(), objective))
 }
 
 fn faults(text: &str) -> Result<(usize, Vec<FaultKind>), String> {

@@ -1,8 +1,60 @@
-//! Finds the deciding values and the equally right choices of a handler call, for *Predict*.
+//! The choices with which *Predict* offers a step of a compiled protocol, and the further values that decide between them.
 
-use lightcone_engine::sim::RuleValue;
+use lightcone_engine::sim::{HandlerRecord, RuleValue};
+use lightcone_words::translate;
 
-use super::{Outcome, Path, ShownLine};
+use super::{Choice, Explanation, Outcome, Path, Replay, Role, ShownLine, show};
+use crate::scenes::RunSpec;
+
+/// Adds the choices and the given values to `step`, which explains `replay.calls[index]`. Adds no choices unless exactly
+/// one is right, and the learner can tell which.
+pub(super) fn add(
+    step: &mut Explanation,
+    replay: &Replay,
+    role: &Role,
+    (path, lines): (&Path<'_>, &[ShownLine]),
+    index: usize,
+) {
+    let previous = replay.previous_call(index).filter(|_| replay.is_predictable(index));
+    let (Some(previous), Some(answer)) = (previous, path.answer()) else { return };
+    for &name in &path.handler.given {
+        let value = match role.state.iter().find(|field| field.name == name) {
+            Some(field) => field.after(previous),
+            None => path.first_value(name).cloned(),
+        };
+        step.given.extend(value.map(|value| (name.into(), show(&value, &replay.trace))));
+    }
+    if step.shows_whole_values() {
+        step.choices = choices(&replay.run, path, lines, answer, is_idle(&replay.calls[index], previous));
+    }
+}
+
+fn choices(run: &RunSpec, path: &Path<'_>, lines: &[ShownLine], answer: usize, is_idle: bool) -> Vec<Choice> {
+    let (mut choices, right) = (Vec::<Choice>::new(), lines[answer].line.choice);
+    for (index, ShownLine { line, .. }) in lines.iter().enumerate() {
+        if let Some(text) = line.choice
+            && (index == answer || line.is_possible(run) == Ok(true) && !line.is_never_taken())
+        {
+            let (is_right, text) = (line.choice == right, translate(text));
+            if !is_right && path.is_also_right(lines, answer, index, is_idle) {
+                return Vec::new();
+            }
+            // A strike can make two branches do the same. They share the later one's place, whichever is taken.
+            choices.retain(|it| it.text != text);
+            choices.push(Choice {
+                text: text.into(),
+                is_right,
+                deciding_line: path.deciding_line(lines, index),
+            });
+        }
+    }
+    choices
+}
+
+/// Returns whether `call` had no effect. `previous` is the node's call before it.
+fn is_idle(call: &HandlerRecord, previous: &HandlerRecord) -> bool {
+    call.events.len() <= 1 && call.timers.is_empty() && call.memory == previous.memory
+}
 
 impl Path<'_> {
     /// Returns the value that the call first recorded under `name`.

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::{Condition, Line, LineKind};
+use super::{Condition, Line, LineKind, Piece};
 
 /// The words of one line that a safeguard strikes out.
 #[derive(Clone, Debug)]
@@ -17,17 +17,6 @@ pub struct Mark {
     context: [&'static str; 2],
     /// The sentence for a step at which the struck safeguard would have applied.
     pub would: Option<&'static str>,
-}
-
-/// A part of a line that belongs to the same safeguards throughout.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Piece {
-    /// The part's text.
-    pub text: &'static str,
-    /// The IDs of the safeguards whose words include this part, from the most specific.
-    pub safeguards: Vec<&'static str>,
-    /// Each safeguard whose words end here and are replaced, with the replacement.
-    pub replacements: Vec<(&'static str, &'static str)>,
 }
 
 impl Mark {
@@ -50,25 +39,13 @@ impl Mark {
 impl Line {
     /// Splits the text wherever the words of a safeguard begin or end, and after its keyword.
     pub fn pieces(&self) -> Vec<Piece> {
-        let ranges = Vec::from_iter(self.marks.iter().filter_map(|it| Some((it, it.range(self.text)?))));
-        let (mut pieces, mut start) = (Vec::new(), 0);
-        for end in 1..=self.text.len() {
-            let is_edge = |(_, range): &(&Mark, Range<usize>)| range.start == end || range.end == end;
-            if end != self.text.len() && end != self.keyword().len() && !ranges.iter().any(is_edge) {
-                continue;
-            }
-            let (mut safeguards, mut replacements, mut shortest) = (Vec::new(), Vec::new(), usize::MAX);
-            for (mark, range) in ranges.iter().filter(|it| it.1.contains(&start)) {
-                safeguards.insert(if range.len() < shortest { 0 } else { safeguards.len() }, mark.safeguard);
-                shortest = shortest.min(range.len());
-                if range.end == end && !mark.replacement.is_empty() {
-                    replacements.push((mark.safeguard, mark.replacement));
-                }
-            }
-            pieces.push(Piece { text: &self.text[start..end], safeguards, replacements });
-            start = end;
+        let mut marked = Vec::new();
+        for mark in &self.marks {
+            marked.extend(
+                mark.range(self.text).map(|range| (mark.safeguard.into(), range, mark.replacement.into())),
+            );
         }
-        pieces
+        Piece::split(0..self.text.len(), self.keyword().len(), &marked, &|range| self.text[range].into())
     }
 
     /// Returns the word that begins the line, such as `elif`, or an empty string if it has no keyword.
@@ -107,10 +84,10 @@ impl Line {
         let (mut test, mut action) = (String::new(), String::new());
         let mut is_in_test = self.kind != LineKind::Do;
         for piece in self.pieces().into_iter().skip(usize::from(is_in_test)) {
-            let (mut head, mut tail) = ("", piece.text);
+            let (mut head, mut tail) = ("", piece.text.as_str());
             let ends_test = is_in_test && piece.text.contains(':');
             if is_in_test {
-                (head, tail) = piece.text.split_once(':').unwrap_or((piece.text, ""));
+                (head, tail) = piece.text.split_once(':').unwrap_or((&piece.text, ""));
             }
             let struck = piece.safeguards.iter().filter(|id| is_struck(id)).count();
             if struck == 0 {
@@ -119,7 +96,7 @@ impl Line {
             }
             is_in_test &= !ends_test;
             // Words that a wider safeguard strikes out too are not replaced.
-            if let Some((_, words)) = piece.replacements.iter().find(|it| struck == 1 && is_struck(it.0)) {
+            if let Some((_, words)) = piece.replacements.iter().find(|it| struck == 1 && is_struck(&it.0)) {
                 (if is_in_test { &mut test } else { &mut action }).push_str(words);
             }
         }
@@ -144,7 +121,7 @@ impl Line {
 }
 
 /// Removes each `and` and `or` that has lost an operand.
-fn tidy_test(test: &str) -> String {
+pub(in crate::protocols) fn tidy_test(test: &str) -> String {
     let is_connective = |word: &&str| matches!(*word, "and" | "or");
     let mut words = Vec::new();
     for word in test.split_whitespace() {

@@ -100,7 +100,7 @@ fn statement(text: &'static str, depth: usize, id: Option<&'static str>) -> Resu
         }
         _ => None,
     };
-    let (marks, struck_forms, sentence, choice, only, variants, case) = Default::default();
+    let (marks, struck_forms, pieces, sentence, choice, only, variants, case) = Default::default();
     let (call_depth, kept) = (0, text);
     Ok(Line {
         depth,
@@ -110,6 +110,7 @@ fn statement(text: &'static str, depth: usize, id: Option<&'static str>) -> Resu
         kept,
         marks,
         struck_forms,
+        pieces,
         id,
         condition,
         sentence,

@@ -35,28 +35,29 @@ impl ReviewedRun {
         rules: &'static Rules,
         safeguard: &Safeguard,
     ) -> Result<Self, String> {
-        let id = safeguard.id;
+        let id = safeguard.id.as_str();
         let entry =
             headings::entry(file, id).ok_or_else(|| format!("safeguards.txt has no entry `[{id}]`"))?;
-        let located = |why: &str| format!("safeguards.txt, [{id}]: {}", why.trim_prefix("protocol.txt, "));
+        let located = |why: &str| format!("safeguards.txt, [{id}]: {why}");
         let is_known = |key: &str| matches!(key, "why" | "do" | "stop" | "step" | "row");
         if entry.value("why").is_empty() || !entry.lines.iter().all(|line| is_known(line.1)) {
             return Err(located("write a `why` line, and otherwise only `do`, `stop`, `step` and `row`"));
         }
-        let mut lines =
+        let (own, name) = ([SCENARIO_PREFIX, id].concat().into(), safeguard.run_name(true).into());
+        let mut spec = ScenarioSpec::new(ScenarioHeading { id: own, name }, "");
+        let healthy =
             headings::entry(headings::FILE, protocol.heading.id).map_or_else(Vec::new, |it| it.lines);
-        lines.retain(|line| line.1 == "set");
+        healthy.into_iter().filter(|line| line.1 == "set").for_each(|line| spec.push(line));
         for (name, value) in safeguard.strikes(&protocol.run.spec) {
-            lines.push((1, "set", format!("{name} = {value}").leak()));
+            spec.push((1, "set", format!("{name} = {value}")));
         }
-        lines.extend(&entry.lines);
-        let (own, name) = ([SCENARIO_PREFIX, id].concat().leak(), safeguard.run_name(true).leak());
-        let spec = ScenarioSpec::with_lines(ScenarioHeading { id: own, name }, lines);
-        let mut scenario = spec.parse(protocol).map_err(|why| located(&why))?;
+        entry.lines.iter().for_each(|&line| spec.push(line));
+        let mut scenario =
+            spec.parse(protocol).map_err(|(line, why)| located(&format!("line {line}: {why}")))?;
         if scenario.key_event_count() == 0 {
             let search = Search { rules, safeguard, run: &scenario.run };
             let (event, caption) = search.stop(protocol, entry.value("stop")).map_err(|why| located(&why))?;
-            scenario.add_stop(event, say!("rules.struck-here"), caption.leak());
+            scenario.add_stop(event, say!("rules.struck-here").into(), caption.into());
         }
         Ok(Self { scenario, why: entry.value("why") })
     }
@@ -107,7 +108,7 @@ impl Search<'_> {
         let applies = |call: &&HandlerRecord| call.events.start < limit && self.applies(call, trace);
         let candidates = Vec::from_iter(calls.iter().filter(applies));
         let handlers = self.rules.roles.iter().flat_map(|role| &role.handlers);
-        if !handlers.flat_map(|it| &it.lines).any(|line| line.is_test_of(self.safeguard.id))
+        if !handlers.flat_map(|it| &it.lines).any(|line| line.is_test_of(&self.safeguard.id))
             && let Some(crash) =
                 trace.events().rfind(|it| it.index() < limit && trace.kind(*it) == EventKind::Crash)
         {
@@ -123,7 +124,7 @@ impl Search<'_> {
 
     /// Returns whether the rule would have applied in `call`. For a setting, reaching its line counts.
     fn applies(&self, call: &HandlerRecord, trace: &Trace) -> bool {
-        let id = self.safeguard.id;
+        let id = self.safeguard.id.as_str();
         self.paths(call, trace).iter().any(|path| {
             let mut reached = path.lines().into_iter().filter(|it| it.outcome != Outcome::Skipped);
             reached.any(|it| it.line.marks.iter().any(|mark| mark.safeguard == id))

@@ -1,9 +1,11 @@
 //! The rules that a user can strike out: their declarations, and the settings that strike and restore them.
 
+use lightcone_engine::sim::Word;
 use lightcone_words::{say, translate};
 
 use super::{Handler, Line, Mark, Rules, is_set};
 use crate::lesson::read_setting;
+use crate::protocols::checks;
 use crate::scenes::{RunSpec, struck};
 
 const FORM: &str = "write `safeguard ID: WORDS | PROPERTY | TITLE`, optionally followed by `| with DIAL = VALUE` or \
@@ -13,13 +15,13 @@ const FORM: &str = "write `safeguard ID: WORDS | PROPERTY | TITLE`, optionally f
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Safeguard {
     /// The ID in the dial `without.ID`, and in addresses.
-    pub id: &'static str,
+    pub id: Word,
     /// The rule as a short command in English, such as "Store the vote". Pass it to `translate`.
-    pub title: &'static str,
+    pub title: Word,
     /// The title of the role whose rules declare the safeguard.
-    pub role: &'static str,
-    /// The ID of the property that fails without the rule.
-    pub property: &'static str,
+    pub role: Word,
+    /// The ID of the property that fails without the rule, or an empty string if that is not known.
+    pub property: Word,
     /// The dials and values without which striking the rule has no effect.
     pub companions: Vec<(&'static str, &'static str)>,
     /// The setting that strikes the rule, or `None` if `without.ID` does.
@@ -35,19 +37,35 @@ enum Setting {
         /// The values that keep the rule. Each differs only in this rule from the value at its index in `struck`.
         restored: Vec<&'static str>,
     },
-    /// The quorum store's R and W, which leave the rule out if their sum is at most N.
-    QuorumSizes,
+    /// The name of one of the [`checks::COMBINATIONS`].
+    Combination(&'static str),
 }
 
 impl Safeguard {
+    /// Creates a safeguard that its dial `without.ID` strikes.
+    pub(in crate::protocols) fn new([id, title, role, property]: [Word; 4]) -> Self {
+        Self { id, title, role, property, companions: Vec::new(), setting: None }
+    }
+
+    fn combination(&self) -> Option<&'static checks::Combination> {
+        let Some(Setting::Combination(name)) = self.setting else { return None };
+        checks::find(checks::COMBINATIONS, name)
+    }
+
+    /// Returns the dials and values of the rule's combination that strike it or restore it.
+    fn combined_dials(&self, run: &RunSpec, is_struck: bool) -> Vec<(String, &'static str)> {
+        self.combination().map_or_else(Vec::new, |it| (it.dials)(run, is_struck))
+    }
+
     fn parse(id: &'static str, role: &'static str, fields: &[&'static str]) -> Option<Self> {
         let &[property, title, ref options @ ..] = fields else { return None };
-        let mut safeguard = Self { id, title, role, property, companions: Vec::new(), setting: None };
+        let mut safeguard = Self::new([id, title, role, property].map(Word::new));
         for option in options {
             if let Some(companion) = option.strip_prefix("with ") {
                 safeguard.companions.push(companion.split_once(" = ")?);
-            } else if *option == "by quorum sizes" {
-                safeguard.setting = Some(Setting::QuorumSizes);
+            } else if let Some(name) = option.strip_prefix("by ").filter(|it| !it.contains(" = ")) {
+                safeguard.setting = Some(Setting::Combination(name));
+                safeguard.combination()?;
             } else {
                 let (dial, values) = option.strip_prefix("by ")?.split_once(" = ")?;
                 let (struck, restored) = values.split_once(" instead of ")?;
@@ -65,13 +83,13 @@ impl Safeguard {
     pub fn setting(&self) -> Option<&'static str> {
         Some(match self.setting.as_ref()? {
             Setting::Dial { dial, .. } => dial,
-            Setting::QuorumSizes => "two-questions.reads",
+            Setting::Combination(_) => self.combination()?.dial,
         })
     }
 
     /// Returns the translated name of a run that has or lacks the rule, such as "Without “Store the vote”".
     pub fn run_name(&self, is_struck: bool) -> String {
-        let title = translate(self.title);
+        let title = translate(&self.title);
         if is_struck { say!("rules.without", title) } else { say!("rules.with", title) }
     }
 
@@ -81,8 +99,8 @@ impl Safeguard {
             Some(Setting::Dial { dial, struck, .. }) => {
                 struck.iter().any(|it| is_set(run, dial, it) == Ok(true))
             }
-            Some(Setting::QuorumSizes) => run.dials().quorums().is_some_and(|it| !it.overlap()),
-            None => run.struck().iter().any(|id| id == self.id),
+            Some(Setting::Combination(_)) => self.combination().is_some_and(|it| (it.is_struck)(run)),
+            None => run.struck().iter().any(|id| self.id == id.as_str()),
         }
     }
 
@@ -93,8 +111,8 @@ impl Safeguard {
             Some(Setting::Dial { dial, struck, restored }) => {
                 all.push(((*dial).to_owned(), pair(run, dial, struck, restored).0));
             }
-            Some(Setting::QuorumSizes) => all.extend(quorum_sizes(run, false)),
-            None => all.push((struck::dial_name(self.id), "on")),
+            Some(Setting::Combination(_)) => all.extend(self.combined_dials(run, true)),
+            None => all.push((struck::dial_name(&self.id), "on")),
         }
         all
     }
@@ -128,8 +146,8 @@ impl Safeguard {
             Some(Setting::Dial { dial, struck, restored }) => {
                 with_dials(run, &[((*dial).to_owned(), pair(run, dial, struck, restored).1)])
             }
-            Some(Setting::QuorumSizes) => with_dials(run, &quorum_sizes(run, true)),
-            None => Ok(run.with_safeguard(self.id)),
+            Some(Setting::Combination(_)) => with_dials(run, &self.combined_dials(run, false)),
+            None => Ok(run.with_safeguard(&self.id)),
         }
     }
 }
@@ -139,10 +157,6 @@ fn pair<'v>(run: &RunSpec, dial: &str, struck: &[&'v str], restored: &[&'v str])
     let has = |value| is_set(run, dial, value) == Ok(true);
     let index = (0..restored.len()).find(|it| has(struck[*it]) || has(restored[*it])).unwrap_or(0);
     (struck[index], restored[index])
-}
-
-fn quorum_sizes(run: &RunSpec, overlap: bool) -> Vec<(String, &'static str)> {
-    run.dials().quorums().map_or_else(Vec::new, |it| it.settings_with_overlap(overlap))
 }
 
 fn with_dials(run: &RunSpec, dials: &[(String, &str)]) -> Result<RunSpec, String> {

@@ -5,7 +5,8 @@ use lightcone_engine::sim::Act;
 
 use super::plan::{Move, Site, What, mix};
 use super::player::{Played, Player};
-use super::{Question, budget};
+use super::{Question, budget, storm};
+use crate::protocols::fault_model::FaultModel;
 use crate::protocols::task::FaultKind;
 
 /// The kinds of action on a message, and after a turn, each as often as it should be drawn.
@@ -17,6 +18,9 @@ const AFTER_TURN: &[Kind] = {
 
 /// The deadline is divided by this for a crash that ends before anybody notices it.
 const BRIEF: u64 = 400;
+
+/// The faults of a protocol that lists its own last at most this many times as long as its nodes wait.
+const PATIENCES: u64 = 4;
 
 /// The most single actions that are tried on a run of the usual length. More would leave no budget for combinations.
 const MAX_SINGLES: u64 = 5_000;
@@ -47,6 +51,14 @@ impl Dice {
         self.0.below(end as u64) as usize
     }
 
+    pub(super) fn pick<T: Copy>(&mut self, all: &[T]) -> T {
+        all[self.below(all.len())]
+    }
+
+    pub(super) fn has_luck(&mut self, percent: usize) -> bool {
+        percent > 0 && self.below(100) < percent
+    }
+
     /// Returns true once in `rarity` times at the first event of its class. Routine events, such as heartbeats, get
     /// ever fewer actions.
     pub(super) fn picks(&mut self, site: &Site, rarity: usize) -> bool {
@@ -56,10 +68,17 @@ impl Dice {
 
 pub(super) struct Attempts {
     seed: Seed,
-    nodes: usize,
-    deadline: Duration,
-    commands: Vec<What>,
+    pub nodes: usize,
+    /// The longest time that a fault lasts. It is the protocol's deadline, unless that has a model.
+    pub deadline: Duration,
+    pub commands: Vec<What>,
     allowed: Vec<FaultKind>,
+    model: Option<FaultModel>,
+    /// Whether an attempt may change the run's seed.
+    varies_seed: bool,
+    /// The sites of the user's run after its turns, and those of its messages, each with the receiver.
+    pub turns: Vec<Site>,
+    pub messages: Vec<(Site, NodeId)>,
     /// The single actions on the user's run, plainest first.
     singles: Vec<Move>,
     /// Whether those are only a sample.
@@ -70,18 +89,37 @@ impl Attempts {
     pub(super) fn new(player: &Player, question: &Question) -> Self {
         let commands = player.protocol.commands(&player.start).into_iter().enumerate();
         let commands = commands.filter(|it| matches!(it.1.act, Some(Act::Order { .. })));
+        let plain = player.replay(&[]);
         let mut attempts = Self {
             seed: question.seed,
             nodes: player.start.setup().nodes.len(),
             deadline: player.times.deadline,
             commands: commands.map(|it| What::Command(it.0)).collect(),
             allowed: question.task.as_ref().map_or_else(|| FaultKind::ALL.to_vec(), |it| it.kinds.clone()),
+            model: player.protocol.aim.model.clone(),
+            varies_seed: question.task.is_none(),
+            turns: plain.sites.iter().copied().filter(|it| it.message.is_none()).collect(),
+            messages: plain
+                .sites
+                .iter()
+                .filter_map(|it| Some((*it, plain.engine.trace().receiver(it.message?))))
+                .collect(),
             singles: Vec::new(),
             is_truncated: false,
         };
-        let plain = player.replay(&[]);
+        if let Some(model) = &attempts.model {
+            attempts.deadline = Duration(PATIENCES * model.patience.0);
+            attempts.allowed.retain(|kind| model.has(*kind));
+            let names = player.start.trace().names();
+            for (index, command) in player.protocol.composing.commands.iter().enumerate() {
+                let nodes = NodeId::first(attempts.nodes).filter(|it| command.is_for(&names[it.index()]));
+                attempts.commands.extend(nodes.map(|node| What::Offer(node, index, Duration::ZERO)));
+            }
+        }
         let all = attempts.single_actions(&plain.sites);
         let most = budget::fitted(&player.protocol, plain.engine.trace().len(), MAX_SINGLES) as usize;
+        // A text's weak spots are unknown, so its random runs must get most of even a small budget.
+        let most = if attempts.model.is_some() { most.min(question.budget as usize / 4) } else { most };
         let count = all.len().min(most);
         // An even sample has every kind of action, in every part of the run.
         attempts.singles = Vec::from_iter((0..count).map(|nth| all[nth * all.len() / count]));
@@ -99,6 +137,9 @@ impl Attempts {
         match number {
             0 => player.replay(&[]),
             _ if number < self.single_count() => player.replay(&[self.singles[number as usize - 1]]),
+            _ if let Some(model) = self.model.as_ref().filter(|_| !number.is_multiple_of(4)) => {
+                storm::play(self, model, player, &mut dice)
+            }
             _ if number.is_multiple_of(3) => self.aimed_run(player, &mut dice),
             _ => self.random_run(player, &mut dice),
         }
@@ -124,12 +165,27 @@ impl Attempts {
         for by in [long.0 as i64, -(long.0 as i64)] {
             all.extend(turns.iter().map(|site| Move(site.anchor, What::Clock(site.node, by))));
         }
-        all.retain(|it| self.allows(it.1));
+        let mut all = Vec::from_iter(all.into_iter().filter_map(|it| Some(Move(it.0, self.allowed(it.1)?))));
+        all.dedup();
         all
     }
 
-    fn allows(&self, what: What) -> bool {
-        what.kind().is_none_or(|kind| self.allowed.contains(&kind))
+    /// Returns the nearest action to `what` that is allowed, if there is one of its kind.
+    pub(super) fn allowed(&self, what: What) -> Option<What> {
+        if what.kind().is_some_and(|kind| !self.allowed.contains(&kind)) {
+            return None;
+        }
+        let Some(model) = &self.model else { return Some(what) };
+        let skew = model.faults.skew.0 as i64;
+        Some(match what {
+            What::Delay(by) if !model.faults.is_late => What::Delay(by.min(model.jitter)),
+            What::Crash(node, _) if !model.restarts(node) => What::Crash(node, None),
+            What::Interrupt(node, _, unreached) if !model.restarts(node) => {
+                What::Interrupt(node, None, unreached)
+            }
+            What::Clock(node, by) => What::Clock(node, by.clamp(-skew, skew)),
+            _ => what,
+        })
     }
 
     /// Returns the protocol's deadline divided by `parts`, with two significant digits.
@@ -140,7 +196,7 @@ impl Attempts {
     }
 
     /// Returns a time between the deadline and a 256th of it, evenly on a logarithmic scale.
-    fn time(&self, dice: &mut Dice) -> Duration {
+    pub(super) fn time(&self, dice: &mut Dice) -> Duration {
         const PARTS: [u64; 16] = [1, 2, 2, 3, 4, 6, 8, 11, 16, 23, 32, 45, 64, 90, 128, 256];
         self.part(PARTS[dice.below(PARTS.len())])
     }
@@ -169,20 +225,29 @@ impl Attempts {
             Kind::Command => *self.commands.get(dice.below(self.commands.len().max(1)))?,
             Kind::Clock => What::Clock(node, time.0 as i64 * [1, -1][dice.below(2)]),
         };
-        self.allows(what).then_some(what)
+        self.allowed(what)
+    }
+
+    /// Returns the moves with which a random run begins. A built-in protocol's run does not depend on luck.
+    pub(super) fn first_moves(&self, dice: &mut Dice) -> Vec<Move> {
+        if self.model.is_none() || !self.varies_seed {
+            return Vec::new();
+        }
+        vec![Move(Site::START.anchor, What::Seed(Seed(2 + dice.below(1_000_000) as u64)))]
     }
 
     /// Plays a run whose actions are drawn as it goes. Each run has its own kinds of action and its own rate.
     fn random_run(&self, player: &Player, dice: &mut Dice) -> Played {
         let (kinds, rarity) = (dice.below(512) | dice.below(512), 2 << dice.below(4));
         let mut left = 1 + dice.below(8);
-        player.play(&[], &mut |site| {
-            if left == 0 || !dice.picks(site, rarity) {
-                return [None; 2];
+        player.play(&self.first_moves(dice), &mut |site, actions| {
+            if left > 0
+                && dice.picks(site, rarity)
+                && let Some(what) = self.random_action(dice, site, kinds)
+            {
+                left -= 1;
+                actions.push(what);
             }
-            let what = self.random_action(dice, site, kinds);
-            left -= usize::from(what.is_some());
-            [what, None]
         })
     }
 
@@ -192,18 +257,18 @@ impl Attempts {
         let (salt, mut left) = (dice.below(1 << 30) as u64, 2 + dice.below(5));
         let partner = (1_u32 << dice.below(2 * self.nodes)) & ((1 << self.nodes) - 1);
         let (hands_over, rarity, crashes) = (dice.below(3) > 0, 16 << dice.below(5), dice.below(4));
-        player.play(&[], &mut |site| {
+        player.play(&self.first_moves(dice), &mut |site, actions| {
             let is_target =
                 (mix(site.shape, salt) >> 40).is_multiple_of(if site.is_decision { 2 } else { 8 });
             let is_aimed = site.message.is_none()
                 && (is_target || site.is_overruled)
                 && dice.below(3) > site.anchor.nth.min(2) as usize;
             if left == 0 || !is_aimed && !dice.picks(site, rarity) {
-                return [None; 2];
+                return;
             }
             left -= 1;
             if !is_aimed {
-                return [self.random_action(dice, site, usize::MAX), None];
+                return actions.extend(self.random_action(dice, site, usize::MAX));
             }
             let time = (!hands_over).then(|| self.time(dice));
             let fault = if dice.below(4) < crashes {
@@ -211,7 +276,7 @@ impl Attempts {
             } else {
                 What::Partition((1 << site.node.0) | partner as u16, time)
             };
-            [hands_over.then_some(What::Repair), self.allows(fault).then_some(fault)]
+            actions.extend(hands_over.then_some(What::Repair).into_iter().chain(self.allowed(fault)));
         })
     }
 }

@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::Act;
+use lightcone_engine::sim::{Act, Word};
+use lightcone_pseudocode::Observations;
 
 use super::plan::Move;
 use super::player::{Played, Player};
@@ -17,7 +18,7 @@ use crate::scenes::{Evidence, RunSpec, Verdict};
 /// A plan that fails.
 pub(super) struct Failing {
     pub plan: Vec<Move>,
-    pub property: &'static str,
+    pub property: Word,
     pub is_blocked: bool,
     pub is_due_to_struck_rule: bool,
 }
@@ -39,19 +40,23 @@ impl Judge {
     /// Says whether and how `played` fails. It must fail like `model`, if that is given.
     pub(super) fn attempt(&self, played: &Played, model: Option<&Failing>) -> Attempt {
         let protocol = &self.player.protocol;
-        let wanted = model.map(|it| it.property).or(self.question.property);
+        let wanted = model.map(|it| &it.property).or(self.question.property.as_ref());
         let mut attempt = Attempt { is_overruled: played.engine.overruled() > 0, ..Attempt::default() };
-        for spec in protocol.properties.iter().filter(|it| wanted.is_none_or(|id| id == it.id)) {
+        attempt.reached = Observations::of(&played.engine).map(|it| it.reached.clone()).unwrap_or_default();
+        for spec in protocol.properties.iter().filter(|it| wanted.is_none_or(|id| *id == it.id)) {
             let state = state(&self.player, played, spec);
             let objective = match state {
                 PropertyState::Violated(..) | PropertyState::Wrong(..) => Objective::Violate,
                 PropertyState::Pending(..) => Objective::Block,
                 PropertyState::Holds | PropertyState::Unknown(_) => continue,
             };
-            attempt.unmet.push(spec.id);
+            if objective == Objective::Block && self.question.needs_violation {
+                continue;
+            }
+            attempt.unmet.push(spec.id.clone());
             let failing = |is_due_to_struck_rule| Failing {
                 plan: played.plan.clone(),
-                property: spec.id,
+                property: spec.id.clone(),
                 is_blocked: objective == Objective::Block,
                 is_due_to_struck_rule,
             };
@@ -65,9 +70,11 @@ impl Judge {
             let trace = played.engine.trace();
             // Without a majority, the intact protocol is spared only if it happens to finish before the crashes.
             let crashed = left_crashed(played).filter(|it| !protocol.aim.lacks_majority(trace, it));
-            // The protocol evidently tolerates any other crashes that do no harm with the safeguard restored.
-            let may_be_blamed = (is_final || crashed.is_some()) && self.may_be_blamed(played, spec);
-            let is_tolerated = crashed.is_some_and(|it| protocol.aim.tolerates(trace, &it));
+            // Unless it lists its faults, the protocol evidently tolerates any crashes that do no harm with the safeguard
+            // restored.
+            let is_tolerated = crashed.as_ref().is_some_and(|it| protocol.aim.tolerates(trace, it));
+            let is_evident = crashed.is_some() && protocol.aim.model.is_none();
+            let may_be_blamed = (is_final || is_tolerated || is_evident) && self.may_be_blamed(played, spec);
             attempt.is_stalled |= !is_final && !is_tolerated;
             let counts_unblamed =
                 (is_final || is_tolerated) && model.is_none_or(|it| !it.is_due_to_struck_rule);
@@ -76,7 +83,7 @@ impl Judge {
             }
             let run = self.player.lab_run(played);
             let (goal, outcome) =
-                ProtocolTask::new(Arc::clone(protocol), run.clone(), spec.id, objective).judge(&run);
+                ProtocolTask::new(Arc::clone(protocol), run.clone(), &spec.id, objective).judge(&run);
             if goal != GoalState::Met {
                 continue;
             }

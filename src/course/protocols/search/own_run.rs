@@ -16,8 +16,8 @@ pub(super) struct OwnRun {
 /// A property that the user's run blocks with a lasting fault, which the protocol does not claim to tolerate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stall {
-    /// The property's ID.
-    pub property: &'static str,
+    /// The property's index in [`Protocol::property_names`](crate::protocols::Protocol::property_names).
+    pub property: usize,
     /// The nodes that stay crashed, as a bit mask. It is 0 if a pause or a partition lasts.
     pub crashed: u16,
 }
@@ -45,7 +45,8 @@ impl OwnRun {
         let blocked = outcome.properties.iter().find(|it| it.is_blocked && attempt.unmet.contains(&it.id));
         let stall = blocked
             .filter(|_| attempt.is_stalled && attempt.failing.is_none())
-            .map(|it| Stall { property: it.id, crashed: crashed.unwrap_or(0) });
+            .and_then(|it| question.protocol.properties.iter().position(|spec| spec.id == it.id))
+            .map(|property| Stall { property, crashed: crashed.unwrap_or(0) });
         Self { failing: attempt.failing, stall }
     }
 }

@@ -1,6 +1,6 @@
 //! A plan: a list of the Lab's actions, each tied to an event so that it survives the removal of another.
 
-use lightcone_engine::base::{Duration, EventId, MessageId, NodeId};
+use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{EventKind, Trace};
 
 use crate::protocols::task::FaultKind;
@@ -28,6 +28,14 @@ pub(super) enum What {
     Repair,
     /// Gives the command with this index in `Protocol::commands`.
     Command(usize),
+    /// Gives a node the command with this index among those of the nodes' menus, after a wait.
+    Offer(NodeId, usize, Duration),
+    /// Crashes a node in the middle of its turn, whose messages to the nodes in the bit mask are therefore lost.
+    Interrupt(NodeId, Option<Duration>, u16),
+    /// A partition that also loses the messages which a node has sent across it in this turn.
+    Isolate(NodeId, u16, Duration),
+    /// Changes the programs' random choices. It belongs to the start of the run.
+    Seed(Seed),
 }
 
 impl What {
@@ -37,11 +45,11 @@ impl What {
             Self::Lose => FaultKind::Lose,
             Self::Duplicate => FaultKind::Duplicate,
             Self::Delay(_) => FaultKind::Delay,
-            Self::Crash(..) => FaultKind::Crash,
+            Self::Crash(..) | Self::Interrupt(..) => FaultKind::Crash,
             Self::Pause(..) => FaultKind::Pause,
-            Self::Partition(..) => FaultKind::Partition,
+            Self::Partition(..) | Self::Isolate(..) => FaultKind::Partition,
             Self::Clock(..) => FaultKind::Clock,
-            Self::Repair | Self::Command(_) => return None,
+            Self::Repair | Self::Command(_) | Self::Offer(..) | Self::Seed(_) => return None,
         })
     }
 }
@@ -54,21 +62,25 @@ pub(super) struct Move(pub Anchor, pub What);
 pub(super) struct Site {
     pub anchor: Anchor,
     pub node: NodeId,
+    pub at: TrueTime,
     pub message: Option<MessageId>,
     /// A hash of the event's kind and label, whatever its node.
     pub shape: u64,
     pub is_decision: bool,
+    pub is_restart: bool,
     /// Whether a struck safeguard would have applied in this turn.
     pub is_overruled: bool,
 }
 
 impl Site {
-    const START: Self = Self {
+    pub(super) const START: Self = Self {
         anchor: Anchor { class: 0, nth: 0 },
         node: NodeId(0),
+        at: TrueTime::ZERO,
         message: None,
         shape: 0,
         is_decision: false,
+        is_restart: false,
         is_overruled: false,
     };
 
@@ -107,11 +119,22 @@ impl Sites {
     /// Adds a site for each new message, and one for the most telling of the new events.
     pub(super) fn scan(&mut self, trace: &Trace, is_overruled: bool) {
         let mut best = None::<(u8, Site)>;
+        let is_restart =
+            trace.events_from(self.scanned).next().is_some_and(|it| trace.kind(it) == EventKind::Restart);
         for event in trace.events_from(self.scanned) {
             let (kind, shape) = (trace.kind(event), shape(trace, event));
             let (anchor, node) = (self.anchor(trace, event, shape), trace.node(event));
             let is_decision = kind == EventKind::Decide;
-            let site = Site { anchor, node, message: None, shape, is_decision, is_overruled };
+            let site = Site {
+                anchor,
+                node,
+                at: trace.at(event),
+                message: None,
+                shape,
+                is_decision,
+                is_restart,
+                is_overruled,
+            };
             if kind == EventKind::Send {
                 self.all.push(Site { message: trace.message(event), ..site });
             }

@@ -4,7 +4,7 @@
 //! simplifies faults, and tries to put one new fault in the place of two.
 
 use lightcone_analysis::Shrinker;
-use lightcone_engine::base::Seed;
+use lightcone_engine::base::{Duration, Seed};
 
 use super::attempts::{Attempts, Dice};
 use super::judge::{Failing, Judge};
@@ -15,6 +15,9 @@ const EXCHANGES: usize = 80;
 
 /// The number of places that are drawn for each replacement.
 const PLACES: usize = 6;
+
+/// The length of a plan above which its pairs of moves are too many to try.
+const MAX_PAIRED: usize = 24;
 
 pub(super) struct Shrinking {
     pub smallest: Failing,
@@ -97,12 +100,17 @@ fn simpler(plan: &[Move]) -> Vec<Vec<Move>> {
         changed[index].1 = match planned.1 {
             What::Crash(node, Some(_)) => What::Crash(node, None),
             What::Partition(group, Some(_)) => What::Partition(group, None),
+            What::Interrupt(node, time, _) => What::Crash(node, time),
+            What::Isolate(_, group, time) => What::Partition(group, Some(time)),
+            What::Offer(node, command, wait) if wait > Duration::ZERO => {
+                What::Offer(node, command, Duration::ZERO)
+            }
             What::Delay(_) => What::Lose,
             _ => continue,
         };
         all.push(changed);
     }
-    for one in 0..plan.len() {
+    for one in (0..plan.len()).filter(|_| plan.len() <= MAX_PAIRED) {
         all.extend((0..one).map(|other| without([one, other])));
     }
     all

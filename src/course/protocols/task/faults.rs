@@ -4,6 +4,7 @@ use lightcone_engine::sim::{Act, Engine};
 
 use super::given::Replay;
 use super::{FaultKind, ProtocolTask};
+use crate::protocols::released;
 use crate::scenes::RunSpec;
 
 /// The maximum number of actions that a learner may add. Repairs and commands are free, so this limits the time that
@@ -63,7 +64,7 @@ impl Faults {
 pub(super) fn count(task: &ProtocolTask, run: &RunSpec) -> Faults {
     let (start, actions) = (&task.start, run.tape.actions());
     let refused = |breach| Faults { roles: vec![Role::Forbidden; actions.len()], breach: Some(breach) };
-    if (run.scene.id, run.program(), run.seed) != (start.scene.id, start.program(), start.seed) {
+    if (run.scene.id, run.text(), run.seed) != (start.scene.id, start.text(), start.seed) {
         return refused(Breach::Setup);
     }
     // Each action may need another to fix its time.
@@ -146,8 +147,7 @@ fn changed_setting(task: &ProtocolTask, run: &RunSpec) -> Option<String> {
         let value = after.dial(owner, dial);
         let mut offered = task.protocol.settings.iter().filter(|it| it.name == name);
         value == before.dial(owner, dial)
-            // Older work gets this dial when it is read.
-            || name == "protocol.late-yes"
+            || released::is_added_when_read(name)
             || task.unlocked.contains(&name) && offered.any(|it| it.choices.iter().any(|it| it.0 == value))
     };
     // The dials `protocol.*` are listed only where they are set.

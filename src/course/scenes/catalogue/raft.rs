@@ -33,6 +33,7 @@ use lightcone_words::say;
 
 use crate::scenes::dials::choices;
 use crate::scenes::extras::{Entry, breach};
+use crate::scenes::given_disks;
 use crate::scenes::harms::harm;
 use crate::scenes::{DialOf, Dials, Question, STEADY, Scene, Stage};
 
@@ -70,6 +71,11 @@ pub(crate) static SCENE: Scene = Scene {
 };
 
 pub(in crate::scenes) static ENTRY: Entry = Entry {
+    disks: Some(&given_disks::Disks {
+        nodes: &["S1", "S2", "S3", "S4", "S5"],
+        count: "raft.nodes",
+        fields: &[&given_disks::LOG, &given_disks::TERM, &given_disks::VOTE],
+    }),
     cast: &[
         Member::new("S1", "Vega").labels(&[("alive", "heartbeat ack")]),
         Member::new("S2", "Lyra"),

@@ -39,6 +39,7 @@ use super::promises::{LEADS, MIXED, QUERY, WRITE_BACK_COUNT, check_level};
 use crate::scenes::dials::choices;
 use crate::scenes::extras::board::{Ask, Board, Counted, Line};
 use crate::scenes::extras::{Entry, breach};
+use crate::scenes::given_disks;
 use crate::scenes::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
 /// The scene about CAP and PACELC.
@@ -72,6 +73,11 @@ pub(crate) static SCENE: Scene = Scene {
 };
 
 pub(in crate::scenes) static ENTRY: Entry = Entry {
+    disks: Some(&given_disks::Disks {
+        nodes: &["M1", "M2", "M3", "M4", "M5"],
+        count: "two-questions.replicas",
+        fields: &[&given_disks::VERSION, &given_disks::VALUE],
+    }),
     cast: &[
         sim::Member::new("A", "Alice"),
         sim::Member::new("M1", "Replica 1"),

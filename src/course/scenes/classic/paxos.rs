@@ -10,6 +10,7 @@ use lightcone_words::say;
 use super::{mesh, scene};
 use crate::scenes::dials::choices;
 use crate::scenes::extras::Entry;
+use crate::scenes::given_disks;
 use crate::scenes::{DialOf, Dials, Scene, Stage};
 
 const ACCEPTOR_NAMES: [&str; 5] = ["Vega", "Lyra", "Orion", "Draco", "Hydra"];
@@ -31,6 +32,11 @@ static SCENE: Scene = Scene {
 };
 
 pub(in crate::scenes) static ENTRY: Entry = Entry {
+    disks: Some(&given_disks::Disks {
+        nodes: &["Vega", "Lyra", "Orion", "Draco", "Hydra"],
+        count: "paxos.acceptors",
+        fields: &[&given_disks::PROMISED, &given_disks::ACCEPTED, &given_disks::CITY],
+    }),
     // The protocol file can name a node that only a setting adds if it is listed here.
     cast: &[Member::new("Draco", "Draco"), Member::new("Hydra", "Hydra")],
     ..Entry::of(&SCENE)

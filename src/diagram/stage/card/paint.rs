@@ -78,8 +78,8 @@ fn state(view: &CardView, at: Point, anchor: Anchor, room: f64) -> (Shape, Style
         Some(state) if view.status == NodeStatus::Down => (state.as_str(), Font::Bold, Tone::Lost),
         Some(state) if Font::Bold.width(state) <= room => (state.as_str(), Font::Bold, Tone::Ink),
         Some(state) => (state.as_str(), Font::Small, Tone::Ink),
-        None if Font::Small.width(view.job) <= room && !view.job.eq_ignore_ascii_case(&view.name) => {
-            (view.job, Font::Small, Tone::Dim)
+        None if Font::Small.width(&view.job) <= room && !view.job.eq_ignore_ascii_case(&view.name) => {
+            (view.job.as_str(), Font::Small, Tone::Dim)
         }
         None => ("", Font::Small, Tone::Dim),
     };

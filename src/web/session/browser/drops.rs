@@ -29,7 +29,7 @@ const DIAGRAM_ENDINGS: [&str; 6] = [".mmd", ".mermaid", ".puml", ".plantuml", ".
 /// fence or a `scene:` line. Other Markdown is treated as notes.
 const LESSON_BLOCKS: [&str; 7] = ["run", "figure", "problem", "program", "write", "puzzle", "challenge"];
 
-/// Opens files that the user dropped or picked. Lessons, exams and diagrams are displayed, and student
+/// Opens files that the user dropped or picked. Lessons, exams, algorithms and diagrams are displayed, and student
 /// submissions (hand-ins) are graded. Any other file is opened as a log.
 pub(crate) fn open(page: Page, files: Vec<File>) {
     open_with(page, files, Vec::new());
@@ -50,6 +50,9 @@ pub(crate) fn open_loaded(page: Page, files: Vec<File>, folders: Vec<JsValue>) {
     let is_on_draw = matches!(untrack(|| page.host.screen()), Screen::Draw { .. })
         && matches!(document().query_selector("dialog[open]"), Ok(None));
     spawn_local(async move {
+        if own.is_empty() && open_algorithm(page, &files).await {
+            return;
+        }
         if own.is_empty() && folders.is_empty() && hand_in::take_roster(page, &files).await {
             return;
         }
@@ -74,6 +77,24 @@ pub(crate) fn open_loaded(page: Page, files: Vec<File>, folders: Vec<JsValue>) {
             logs::open_files(page, files, Options::default());
         }
     });
+}
+
+/// Opens `files` in the Lab's editor if it is a single `.algo` file. Returns whether it is, even if it had to be refused.
+async fn open_algorithm(page: Page, files: &[File]) -> bool {
+    let [file] = files else { return false };
+    if !file.name().to_ascii_lowercase().ends_with(".algo") {
+        return false;
+    }
+    let Some(decoded) = decoded(file).await else { return false };
+    let opened = match decoded.problem() {
+        Some(why) => Err(why.to_string()),
+        None => lightcone_app::lab::algorithm::address(&decoded.text).map_err(|why| why.to_string()),
+    };
+    match opened {
+        Ok(fragment) => crate::shell::address::go(&fragment),
+        Err(why) => logs::refuse_file(page, &file.name(), why),
+    }
+    true
 }
 
 /// Opens `files` in Draw if it is a single file that contains Mermaid or PlantUML and is not a lesson, or any

@@ -11,7 +11,7 @@ mod roster;
 use lightcone_app::Dialog;
 use lightcone_app::hand_in::{EXTENSION, problems};
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{Event, File, HtmlInputElement, MouseEvent};
+use web_sys::{Event, MouseEvent};
 
 use crate::kit::dialog::{close_button, head_with};
 use crate::kit::double_tap::FirstTap;
@@ -23,6 +23,7 @@ use crate::session::lesson::guided;
 use crate::session::page::Page;
 use crate::session::page::grading::Grading;
 use crate::session::teach::hand_in::{self, identity, restoring};
+use crate::shell::drops::file_input;
 
 /// The maximum number of characters of the course title in a hand-in's file name.
 const MAX_TITLE_IN_NAME: usize = 32;
@@ -94,20 +95,6 @@ pub(crate) fn folder_chooser(page: Page) -> El {
 
 fn chooser(page: Page, label: &str, kind: &str) -> El {
     field(label, file_input(move |files| spawn_local(hand_in::grade(page, files))).attr(kind, ""))
-}
-
-/// Builds a file input that calls `then` with the chosen files, even if the same ones are chosen twice.
-fn file_input(then: impl Fn(Vec<File>) + 'static) -> El {
-    let input = el("input").attr("type", "file");
-    let chosen = input.cast::<HtmlInputElement>();
-    input.on("change", move |_: Event| {
-        let Some(input) = &chosen else { return };
-        let files = input.files().as_ref().map(crate::shell::drops::files).unwrap_or_default();
-        input.set_value("");
-        if !files.is_empty() {
-            then(files);
-        }
-    })
 }
 
 fn field(label: &str, input: El) -> El {

@@ -2,7 +2,7 @@
 //! change.
 
 use lightcone_app::lab::protocol::inactive;
-use lightcone_app::lab::{address, disks, drawing, effect};
+use lightcone_app::lab::{address, disks, drawing, effect, scenario};
 use lightcone_app::{Model, protocol_task, screen};
 use lightcone_course::scenes;
 use lightcone_words::translate;
@@ -80,12 +80,14 @@ fn details(page: Page, summary: Option<&'static str>) -> El {
     let contradiction =
         page.spoken_part(|model| effect::contradiction(model).filter(|_| !model.features().is_task));
     let instruction = page.part(protocol_task::instruction);
+    let has_scenarios = page.part(|model| !scenario::offered(model).is_empty());
+    let hint = move || if has_scenarios.get() { say!("lab.protocol-hint") } else { say!("lab.hint") };
     let text = move || match (says.get().or_else(|| contradiction.get()), summary) {
         (Some(says), _) => vec![el("span").text(&says)],
         (None, Some(summary)) => {
             vec![
                 el("span").class("purpose").text(summary).text(" "),
-                el("span").text(instruction.get().unwrap_or_else(|| say!("lab.protocol-hint"))),
+                el("span").text(instruction.get().unwrap_or_else(hint)),
             ]
         }
         (None, None) => vec![el("span").text(say!("lab.hint"))],

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use lightcone_app::Msg;
 use lightcone_app::lab::rules::predict::{self, Prompt};
+use lightcone_engine::sim::Word;
 use web_sys::KeyboardEvent;
 
 use super::rule::{code, state};
@@ -46,9 +47,9 @@ fn body(page: Page, prompt: &Prompt) -> El {
         .class("predict-facts")
         .child(input)
         .maybe(crash_note.then(|| el("p").class("predict-note").text(say!("predict.before-crash"))))
-        .child(state::values(prompt.state.iter().map(|(name, value)| (*name, value.as_str()))));
+        .child(state::values(prompt.state.iter().map(|(name, value)| (name.as_str(), value.as_str()))));
 
-    let choice = |(index, text): (usize, &&str)| {
+    let choice = |(index, text): (usize, &Word)| {
         button("", move || answer(page, Some(index)))
             .child(el("kbd").text(&(index + 1).to_string()))
             .text(" ")

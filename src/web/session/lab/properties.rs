@@ -4,7 +4,8 @@ use lightcone_app::lab::protocol;
 use lightcone_app::lab::search::request;
 use lightcone_course::lesson::FIRST_STEP;
 use lightcone_course::protocols::{Heading, Property};
-use lightcone_course::scenes::{Verdict, drawing};
+use lightcone_course::scenes::{Verdict, algorithm, drawing};
+use lightcone_engine::sim::Word;
 use web_sys::MouseEvent;
 
 use crate::kit::dom;
@@ -18,9 +19,9 @@ use crate::shell::address;
 /// A property as it is displayed.
 #[derive(PartialEq)]
 struct PropertyRow {
-    id: &'static str,
-    name: &'static str,
-    definition: &'static str,
+    id: Word,
+    name: Word,
+    definition: Word,
     class: &'static str,
     verdict: &'static str,
     /// The reason for the verdict, or the definition if no reason is given.
@@ -38,16 +39,19 @@ impl PropertyRow {
             Verdict::Undecided => ("open", say!("properties.not-yet")),
         };
         let text = match property.detail.as_str() {
-            "" => property.says.to_owned(),
+            "" => property.says.to_string(),
             detail => format!("{detail}."),
         };
-        Self { id: property.id, name: property.name, definition: property.says, class, verdict, text }
+        let Property { id, name, says: definition, .. } = property.clone();
+        Self { id, name, definition, class, verdict, text }
     }
 
     fn view(&self) -> El {
-        let head =
-            el("div").class("claim-head").child(el("b").text(self.name)).child(el("span").text(self.verdict));
-        el("li").class(self.class).attr("title", self.definition).child(head).child(el("p").text(&self.text))
+        let head = el("div")
+            .class("claim-head")
+            .child(el("b").text(&self.name))
+            .child(el("span").text(self.verdict));
+        el("li").class(self.class).attr("title", &self.definition).child(head).child(el("p").text(&self.text))
     }
 }
 
@@ -55,22 +59,23 @@ impl PropertyRow {
 struct PropertyMenu {
     list: El,
     /// The ID and the definition of the property that was tapped last.
-    chosen: RwSignal<(&'static str, &'static str)>,
+    chosen: RwSignal<(Word, Word)>,
 }
 
 impl PropertyMenu {
     fn new(page: Page) -> Self {
-        let (list, chosen) = (menu::menu(say!("properties.title")), RwSignal::new(("", "")));
+        let (list, chosen) = (menu::menu(say!("properties.title")), RwSignal::new(<(Word, Word)>::default()));
         let title = el("div").class("menu-title").attr("role", "presentation");
-        let find = move || super::search::start(page, Some(chosen.get_untracked().0));
+        let find = move || super::search::start(page, Some(&chosen.get_untracked().0));
         let find = menu::item(&list, Item::new(say!("searching.start"), find));
-        let list = list.class("menu of-property").child(title.text_by(move || chosen.get().1.to_owned()));
+        let list = list.class("menu of-property").child(title.text_by(move || chosen.get().1.to_string()));
         Self { list: list.child(find), chosen }
     }
 
     /// Builds the button that covers `row`, and opens the menu.
     fn opener(&self, row: &PropertyRow) -> El {
-        let (list, chosen, property) = (self.list.clone(), self.chosen, (row.id, row.definition));
+        let (list, chosen, property) =
+            (self.list.clone(), self.chosen, (row.id.clone(), row.definition.clone()));
         let opener = el("button").class("to-property").attrs(&[
             ("type", "button"),
             ("aria-haspopup", "menu"),
@@ -78,7 +83,7 @@ impl PropertyMenu {
         ]);
         let own = opener.clone();
         opener.on("click", move |_: MouseEvent| {
-            chosen.set(property);
+            chosen.set(property.clone());
             let (list, place) = (list.clone(), own.raw().get_bounding_client_rect());
             // The menu's size depends on its new title.
             dom::when_settled(move || menu::open(&list, place.left(), place.bottom() + 2.0));
@@ -93,7 +98,7 @@ pub(super) fn verdicts(page: Page) -> El {
         Vec::from_iter(protocol::properties(model).iter().map(|it| PropertyRow::of(it, is_at_end)))
     });
     let item = |row: &PropertyRow| {
-        el("li").attr("data-verdict", row.class).child(el("b").text(row.name)).text(" ").text(row.verdict)
+        el("li").attr("data-verdict", row.class).child(el("b").text(&row.name)).text(" ").text(row.verdict)
     };
     el("ul")
         .attr("aria-label", say!("properties.title"))
@@ -112,10 +117,14 @@ pub(super) fn properties(page: Page, heading: &Heading) -> El {
         )
     });
     let link = |fragment: &str, name: &str| address::link(page.is_embedded, fragment).text(name);
+    let has_cluster = page.read(|model| protocol::current(model).is_some_and(|it| it.has_cluster_screen));
     let links = el("p")
         .class("protocol-links")
-        .child(link(&format!("#{}/{FIRST_STEP}", heading.lesson), say!("properties.to-lesson")))
-        .maybe((heading.id == "raft").then(|| link("#cluster", say!("properties.to-cluster"))));
+        .child(match heading.id {
+            algorithm::ID => link("#sandbox", say!("properties.to-sandbox")),
+            _ => link(&format!("#{}/{FIRST_STEP}", heading.lesson), say!("properties.to-lesson")),
+        })
+        .maybe(has_cluster.then(|| link("#cluster", say!("properties.to-cluster"))));
     let (can_search, menu) = (page.part(request::is_offered), PropertyMenu::new(page));
     let list = menu.list.clone();
     let view = move |row: &PropertyRow| row.view().maybe(can_search.get().then(|| menu.opener(row)));

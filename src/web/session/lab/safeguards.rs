@@ -2,11 +2,12 @@
 
 pub(crate) mod content;
 
+use lightcone_app::Model;
 use lightcone_app::lab::safeguards;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::kit::dom;
-use crate::kit::el::{El, button, el};
+use crate::kit::el::{El, button, el, follow};
 use crate::kit::menu::{self, menu};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -19,13 +20,24 @@ pub(super) const BUTTON_ID: &str = "what-if";
 /// Builds the button that lists the open protocol's safeguards, and its menu.
 pub(super) fn what_if(page: Page) -> [El; 2] {
     let is_wanted = RwSignal::new(false);
+    // Another text needs other trials, which must not start while the user types.
+    let text = page.part(|model: &Model| lightcone_app::lab::algorithm::text(model).map(str::to_owned));
+    follow(move || {
+        text.with(|_| ());
+        if is_wanted.get_untracked() {
+            is_wanted.set(false);
+        }
+    });
     let list = menu(say!("what-if.title")).class("menu of-safeguards");
+    let list = list.class_by("of-trials", move || text.with(Option::is_some));
     let own = list.clone();
     let items =
         move || if is_wanted.get() { PANELS.view(|panels| (panels.what_if)(page, &own)) } else { Vec::new() };
     let own = list.clone();
     let open = move || {
-        is_wanted.set(true);
+        if !is_wanted.get_untracked() {
+            is_wanted.set(true);
+        }
         let list = own.clone();
         spawn_local(async move {
             PANELS.load().await;

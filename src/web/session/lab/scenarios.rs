@@ -3,6 +3,7 @@
 
 use lightcone_app::lab::protocol::empty;
 use lightcone_app::lab::scenario::{self, ScenarioHeading};
+use lightcone_app::lab::search::request;
 use lightcone_app::task_link::built_in_id;
 use lightcone_words::translate;
 
@@ -15,12 +16,13 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::shell::address;
 
-/// Returns a view of the open protocol's scenarios, which is empty if there are none.
+/// Returns a view of the open protocol's scenarios, which is empty in a drawing or a task.
 pub(super) fn scenarios(page: Page) -> impl Fn() -> Vec<El> {
-    let offered = page.part(|model| (scenario::offered(model), empty::is_offered(model)));
+    let offered =
+        page.part(|model| (scenario::offered(model), empty::is_offered(model), request::is_offered(model)));
     move || {
-        let (offered, has_empty) = offered.get();
-        if offered.is_empty() { Vec::new() } else { untrack(|| group(page, &offered, has_empty)) }
+        let (offered, has_empty, has_rules) = offered.get();
+        if has_rules { untrack(|| group(page, &offered, has_empty)) } else { Vec::new() }
     }
 }
 
@@ -29,10 +31,14 @@ fn group(page: Page, offered: &[ScenarioHeading], has_empty: bool) -> Vec<El> {
     // A safeguard's reviewed run is a scenario too, but is not listed here.
     let active =
         page.slow_part(|model| scenario::active(model).filter(|it| scenario::offered(model).contains(it)));
-    let scenario_button = |&heading: &ScenarioHeading| {
-        button("", move || open(page, heading.id))
-            .flag_by("aria-current", move || active.get() == Some(heading))
-            .text(translate(heading.name))
+    let is_active = |heading: &ScenarioHeading| {
+        let heading = heading.clone();
+        move || active.with(|it| it.as_ref() == Some(&heading))
+    };
+    let scenario_button = |heading: &ScenarioHeading| {
+        button("", open(page, heading))
+            .flag_by("aria-current", is_active(heading))
+            .text(translate(&heading.name))
     };
     // A frame stays with the run that its host chose.
     let task = page.read(|model| built_in_id(model.run_heading()?.id)).filter(|_| !page.is_embedded);
@@ -52,19 +58,21 @@ fn group(page: Page, offered: &[ScenarioHeading], has_empty: bool) -> Vec<El> {
     };
     let row = el("div")
         .class("scenario-row")
-        .child(el("span").attr("aria-hidden", "true").text(title))
+        .maybe((!offered.is_empty()).then(|| el("span").attr("aria-hidden", "true").text(title)))
         .children(offered.iter().map(scenario_button))
         .maybe(has_empty.then(prepared_button))
         .maybe(task.map(task_button));
 
-    let item = |&heading: &ScenarioHeading| Item::Choose {
-        name: translate(heading.name).to_owned(),
-        is_chosen: Box::new(move || active.get() == Some(heading)),
-        then: Box::new(move || open(page, heading.id)),
+    let item = |heading: &ScenarioHeading| Item::Choose {
+        name: translate(&heading.name).to_owned(),
+        is_chosen: Box::new(is_active(heading)),
+        then: Box::new(open(page, heading)),
     };
-    let opener = button("opens-menu", || {})
-        .class_by("is-active", move || active.with(Option::is_some))
-        .child(el("span").text_by(move || active.get().map_or(title, |it| translate(it.name)).to_owned()));
+    let opener =
+        button("opens-menu", || {}).class_by("is-active", move || active.with(Option::is_some)).child(
+            el("span")
+                .text_by(move || active.get().as_ref().map_or(title, |it| translate(&it.name)).to_owned()),
+        );
     let mut items = Vec::from_iter(offered.iter().map(item));
     if has_empty {
         items.push(Item::new(say!("lab.prepared-run"), set_empty(false)));
@@ -102,10 +110,14 @@ fn keep_focus(is_folded: Memo<bool>, row: El, opener: El) {
     });
 }
 
-fn open(page: Page, id: &'static str) {
-    page.act(|model| {
-        if let Err(why) = scenario::choose(model, id) {
-            model.notice(why);
-        }
-    });
+/// Returns the callback that opens a scenario.
+fn open(page: Page, heading: &ScenarioHeading) -> impl Fn() + use<> {
+    let id = heading.id.clone();
+    move || {
+        page.act(|model| {
+            if let Err(why) = scenario::choose(model, &id) {
+                model.notice(why);
+            }
+        });
+    }
 }

@@ -1,6 +1,7 @@
 //! *Find a failure*: its start, and its place above the diagram. The search itself is loaded on demand.
 
 pub(crate) mod content;
+pub(crate) mod trials;
 
 use lightcone_app::lab::search::request;
 use web_sys::KeyboardEvent;
@@ -14,7 +15,7 @@ use crate::session::on_demand::EXTRAS;
 use crate::session::page::Page;
 
 /// Starts a search for a failure of the property with this ID, or of any for `None`.
-pub(super) fn start(page: Page, property: Option<&'static str>) {
+pub(super) fn start(page: Page, property: Option<&str>) {
     leave_focus();
     page.change(|model| request::start(model, property));
 }

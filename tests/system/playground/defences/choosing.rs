@@ -8,6 +8,7 @@ use lightcone_app::lab::{address, defence, drawing, effect, protocol, undo};
 use lightcone_app::{LessonMsg, Model, Msg, restore, save};
 use lightcone_course::protocols;
 use lightcone_course::scenes::{self, Verdict};
+use lightcone_engine::sim::Word;
 use lightcone_faults::defences;
 
 const DRAWINGS: [(&str, &str); 2] =
@@ -38,7 +39,7 @@ pub(super) fn sentence(model: &Model) -> String {
         .unwrap_or_default()
 }
 
-fn failed(model: &Model) -> Vec<&'static str> {
+fn failed(model: &Model) -> Vec<Word> {
     let all = protocol::properties(model).into_iter();
     all.filter(|it| it.is_blocked || matches!(it.verdict, Verdict::Broken(_))).map(|it| it.name).collect()
 }
@@ -120,7 +121,7 @@ pub(crate) fn sentences() -> String {
                 defence::choose(&mut model, menu.fault, value);
                 let (told, after) = (sentence(&model), failed(&model));
                 assert!(told.chars().count() <= 200, "{told}");
-                for name in protocol::properties(&model).iter().map(|it| it.name) {
+                for name in protocol::properties(&model).into_iter().map(|it| it.name) {
                     let is_cured = before.contains(&name) && !after.contains(&name);
                     assert!(is_cured || !told.contains(&format!("“{name}” now holds")), "{id}: {told}");
                 }

@@ -101,7 +101,7 @@ fn check(model: &mut Model, clocks: &[&str], needs_all: bool, run: &str, found: 
                 found.push(format!("{name}: {omitted} of {} events lack a timestamp", picture.dots.len()));
             }
             let caption = screen::caption(model).text;
-            let key = scenario::key_events(model).into_iter().find(|key| key.caption == caption);
+            let key = scenario::key_events(model).into_iter().find(|key| *key.caption == caption);
             if key.is_some_and(|key| picture.dots.iter().all(|dot| dot.event != key.event)) {
                 found.push(format!("{name}: the key event is out of view"));
             }
@@ -122,7 +122,7 @@ fn check_scenarios(id: &str, clocks: &[&str], found: &mut Vec<String>) {
     };
     for offered in protocols::load(id).expect("a protocol").scenarios() {
         let mut model = opened(id);
-        scenario::open(&mut model, offered.id).expect("a scenario");
+        scenario::open(&mut model, &offered.id).expect("a scenario");
         play(&mut model);
         for nth in 1..=scenario::key_events(&model).len() {
             check(&mut model, &next_clocks(), true, &format!("{id}/{}, key {nth}", offered.id), found);

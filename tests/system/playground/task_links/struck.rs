@@ -64,9 +64,9 @@ fn points(lesson: &Lesson, evidence: &str) -> usize {
 /// Checks that nothing strikes or restores a rule in the open task, or shows a reviewed run.
 fn assert_locked(student: &mut Model, own: &Safeguard) {
     let start = student.spec();
-    for safeguard in safeguards::all(student) {
+    for safeguard in &safeguards::all(student).to_vec() {
         safeguards::set(student, safeguard, !safeguard.is_struck(&start));
-        safeguards::show_why(student, safeguard.id);
+        safeguards::show_why(student, &safeguard.id);
         for value in 0..3 {
             student.dispatch(Msg::Dial(dial_of(safeguard), value));
         }
@@ -84,7 +84,7 @@ fn assert_locked(student: &mut Model, own: &Safeguard) {
 
 /// Sets the reviewed run of `safeguard` as a task, and solves and grades it. Returns the refusal if there is no task.
 fn set_and_solve(protocol: &str, safeguard: &Safeguard) -> Result<&'static str, String> {
-    let teacher = reviewed(protocol, safeguard.id);
+    let teacher = reviewed(protocol, &safeguard.id);
     let draft::Draft { task, solution, .. } = draft::of_run(&teacher)?.remove(0);
     // A task allows no fault if the teacher's were superfluous.
     let run = if task.target == 0 { solution } else { teacher.spec() };
@@ -131,7 +131,7 @@ fn every_reviewed_run_is_a_task_that_locks_its_rule_or_is_refused_with_a_remedy(
             match result {
                 Ok(Ok(_)) => {}
                 Ok(Err(why)) if REMEDIES.iter().any(|it| why.contains(it)) => {}
-                _ => failed.push((heading.id, safeguard.id)),
+                _ => failed.push((heading.id, safeguard.id.clone())),
             }
         }
     }

@@ -242,7 +242,7 @@ fn random_commands_solve_no_task_that_asks_for_a_fault_or_a_setting() {
         Vec::from_iter(task_link::BUILT_IN.into_iter().chain(released).chain([DODGED]).map(str::to_owned));
     for id in protocols::headings().iter().map(|it| it.id) {
         let reviewed = rules::of(id).unwrap().safeguards.iter().map(|it| format!("without-{}", it.id));
-        let scenarios = protocols::load(id).unwrap().scenarios().into_iter().map(|it| it.id.to_owned());
+        let scenarios = protocols::load(id).unwrap().scenarios().into_iter().map(|it| it.id.to_string());
         for name in scenarios.chain(reviewed) {
             let drafts = draft::of_run(&in_scenario(id, &name));
             ids.extend(drafts.iter().flatten().filter_map(|it| it.task.id()));

@@ -9,7 +9,7 @@ use lightcone_app::{Model, Msg, restore, save, saved_program, screen};
 use lightcone_course::protocols::{self, Property, Protocol};
 use lightcone_course::scenes::{self, Verdict};
 use lightcone_engine::base::{Duration, NodeId};
-use lightcone_engine::sim::{Act, Actor, Context, Engine, TimerId};
+use lightcone_engine::sim::{Act, Actor, Context, Engine, TimerId, Word};
 use lightcone_programs::commit::Say;
 
 const FILE: &str = protocols::catalogue::ENTRIES;
@@ -37,8 +37,8 @@ pub(super) fn visit(name: &str) -> Model {
     model
 }
 
-fn failures(properties: &[Property]) -> Vec<&'static str> {
-    properties.iter().filter(|it| it.verdict != Verdict::Holds).map(|it| it.name).collect()
+fn failures(properties: &[Property]) -> Vec<Word> {
+    properties.iter().filter(|it| it.verdict != Verdict::Holds).map(|it| it.name.clone()).collect()
 }
 
 fn count(engine: &Engine, label: &str) -> usize {

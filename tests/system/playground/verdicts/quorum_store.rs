@@ -156,7 +156,7 @@ fn quorum_above_the_number_of_replicas_is_refused() {
     let why = "two-questions.reads cannot be four, because a quorum cannot exceed the number of replicas; choose at most three";
     let entry = |set: &str| {
         let text = read("quorum-store", "protocol.txt").replace("\nuntil:", &format!("\nset: {set}\nuntil:"));
-        protocols::parse(&text, "quorum-store", None).map(drop)
+        protocols::parse(text.leak(), "quorum-store", None).map(drop)
     };
     assert!(entry("two-questions.reads = four").unwrap_err().ends_with(why));
     assert_eq!(entry("two-questions.reads = four; two-questions.replicas = 5"), Ok(()));

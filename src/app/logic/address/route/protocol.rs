@@ -1,11 +1,12 @@
 //! The address of a protocol or a running drawing, which names its run, step, view and title:
 //!
 //! ```text
-//! #home/ID[/LINK | /scenario=NAME | /healthy][/at=NANOSECONDS][/view=diagram|picture|map][/all][/rule | /predict]
+//! #home/ID[/LINK | /scenario=NAME | /healthy][/at=NANOSECONDS][/view=diagram|picture|map][/all][/rule | /predict | /edit]
 //!     [/title=TEXT][/show]
 //! ```
 
 use lightcone_course::protocols::rules::SCENARIO_PREFIX;
+use lightcone_course::scenes::algorithm;
 use lightcone_engine::base::TrueTime;
 use lightcone_words::controls::printable;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
@@ -26,6 +27,7 @@ const MAP: &str = "map";
 const ROUTINE: &str = "all";
 const RULE: &str = "rule";
 const PREDICT: &str = "predict";
+const EDIT: &str = "edit";
 const TITLE: &str = "title";
 
 /// A route to a protocol or a drawing in the Lab. Its names are checked only when it is opened, so that not
@@ -87,6 +89,8 @@ pub enum RuleMode {
     Explain,
     /// The panel also asks what a node will do before it acts.
     Predict,
+    /// The panel is the editor of an algorithm.
+    Edit,
 }
 
 impl ProtocolRoute {
@@ -103,6 +107,7 @@ impl ProtocolRoute {
     /// Returns whether the protocol's rules must have loaded before the address can be opened.
     pub fn needs_rules(&self) -> bool {
         self.rule != RuleMode::Closed
+            || self.id == algorithm::ID
             || matches!(&self.run, Some(ProtocolRun::Scenario(id)) if id.starts_with(SCENARIO_PREFIX))
     }
 
@@ -147,7 +152,8 @@ impl ProtocolRoute {
             None if part == HEALTHY && !has_run => self.run = Some(ProtocolRun::Healthy),
             None if part == ROUTINE => self.shows_routine = true,
             None if part == PREDICT => self.rule = RuleMode::Predict,
-            None if part == RULE && self.rule == RuleMode::Predict => {}
+            None if part == EDIT => self.rule = RuleMode::Edit,
+            None if part == RULE && self.rule != RuleMode::Closed => {}
             None if part == RULE => self.rule = RuleMode::Explain,
             None if part == LECTURE => self.is_presented = true,
             _ if !has_run && is_link(part) => self.run = Some(ProtocolRun::Link(part.to_owned())),
@@ -173,6 +179,7 @@ impl ProtocolRoute {
             RuleMode::Closed => None,
             RuleMode::Explain => Some(RULE),
             RuleMode::Predict => Some(PREDICT),
+            RuleMode::Edit => Some(EDIT),
         };
         let parts = [
             run,

@@ -111,7 +111,7 @@ pub(super) fn write(task: &TaskSpec) -> Option<String> {
     let allowed = (0..).zip(FaultKind::ALL).filter(|(_, kind)| task.kinds.contains(kind));
     let kinds = allowed.fold(0, |bits, (place, _)| bits | (1 << place));
     let mut bytes = vec![u8::try_from(task.version).ok()?, flags, kinds, task.target];
-    bytes.extend(tag(task.property.id));
+    bytes.extend(tag(&task.property.id));
     bytes.extend(listed.iter().flat_map(|setting| tag(setting)));
     bytes.extend(rest);
     let mut id = format!("{PREFIX}{}-{format}{}", task.protocol.heading.id, BASE_32.encode(&bytes));
@@ -162,7 +162,7 @@ fn decode(protocol: Arc<Protocol>, code: &str, bytes: &[u8]) -> Option<TaskSpec>
     let allowed = (0..).zip(FaultKind::ALL).filter(|(place, _)| kinds & (1 << place) != 0);
     Some(TaskSpec {
         version: version.into(),
-        property: properties.into_iter().find(|it| tag(it.id) == [first, second])?,
+        property: properties.into_iter().find(|it| tag(&it.id) == [first, second])?,
         objective: *OBJECTIVES.get(usize::from(flags & 0b11))?,
         settings: tags.chunks(2).map(setting).chain(unpacked).collect::<Option<_>>()?,
         is_unlocked: flags & UNLOCKED != 0,

@@ -83,7 +83,7 @@ fn breaking(
 ) -> Result<Draft, String> {
     let objective = if property.is_blocked { Objective::Block } else { Objective::Violate };
     let is_same =
-        |it: &Property| is_broken(it) && (it.id, it.is_blocked) == (property.id, property.is_blocked);
+        |it: &Property| is_broken(it) && (&it.id, it.is_blocked) == (&property.id, property.is_blocked);
     let (mut refusal, mut solution) = (None, run);
     for start in starts {
         let draft = match final_properties(open, start).iter().any(is_same) {
@@ -108,7 +108,7 @@ fn breaking(
 
 /// Says that `property` fails in `start`, which has no actions, and what the teacher can do about it.
 fn needs_no_fault(open: &Protocol, start: &RunSpec, property: &Property) -> String {
-    let (name, has_strike) = (property.name, !safeguards::struck_in(open, start).is_empty());
+    let (name, has_strike) = (property.name.clone(), !safeguards::struck_in(open, start).is_empty());
     // Other settings would not be the task that the teacher wants.
     if has_strike && open.empty_settings().is_some() && !start.dials().is_empty_run() {
         say!("set-task.already-struck", name)
@@ -228,13 +228,13 @@ impl Draft {
     pub fn given_away(&self) -> Option<String> {
         let task = parsed(&self.task).ok()?;
         let (open, start) = (&self.task.protocol, &task.start);
-        let struck = rules::of(open.heading.id).ok()?.safeguards.iter().filter(|it| it.is_struck(start));
-        let reviewed = struck.map(|it| [rules::SCENARIO_PREFIX, it.id].concat());
-        let mut ids = reviewed.chain(open.scenarios().into_iter().map(|it| it.id.to_owned()));
+        let struck = open.safeguards().iter().filter(|it| it.is_struck(start));
+        let reviewed = struck.map(|it| [rules::SCENARIO_PREFIX, &it.id].concat());
+        let mut ids = reviewed.chain(open.scenarios().into_iter().map(|it| it.id.to_string()));
         ids.find_map(|id| {
             let scenario = open.scenario(&id).ok()?;
             let is_solved = work::earns_point(&task, &repeated(&task, &scenario.run).ok()?);
-            is_solved.then(|| say!("set-task.given-away", name = translate(scenario.heading.name)))
+            is_solved.then(|| say!("set-task.given-away", name = translate(&scenario.heading.name)))
         })
     }
 

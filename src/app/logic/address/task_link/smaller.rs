@@ -34,7 +34,7 @@ impl Smaller {
             return None;
         }
         let (target, usual) =
-            (task.target, search::question(&task.protocol, task.start.clone(), Some(task.property)));
+            (task.target, search::question(&task.protocol, task.start.clone(), Some(&task.property)));
         // The task decides whether a struck rule must be to blame.
         let question = Question { budget: runs, struck: Vec::new(), task: Some(Arc::new(task)), ..usual };
         Some(Self { search: Search::new(&question), target, runs_left: runs })

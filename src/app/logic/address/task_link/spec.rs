@@ -12,9 +12,6 @@ use lightcone_words::{say, translate};
 
 use super::{STEP, code, struck};
 
-/// The settings that stay locked in every task. Released links predate them, and must keep their tasks' editions.
-const LOCKED: [&str; 2] = ["two-questions.replicas", "paxos.acceptors"];
-
 /// Everything that a student is told about a task. It holds no solution.
 #[derive(Clone, Debug)]
 pub struct TaskSpec {
@@ -52,7 +49,7 @@ impl TaskSpec {
 
     /// Returns the struck rules that the lesson names and locks. A task in format 1 has none, because released links
     /// must keep their lessons.
-    fn stated_rules(&self) -> Vec<&'static Safeguard> {
+    fn stated_rules(&self) -> Vec<Safeguard> {
         if code::format(self) == code::LISTED_SETTINGS {
             return Vec::new();
         }
@@ -60,7 +57,7 @@ impl TaskSpec {
     }
 
     fn bare_goal(&self) -> String {
-        let name = self.property.name;
+        let name = self.property.name.clone();
         match self.objective {
             Objective::Violate => say!("set-task.violate", name),
             Objective::Block => say!("set-task.block", name),
@@ -100,7 +97,9 @@ impl TaskSpec {
         if self.is_unlocked {
             let mut names = Vec::from_iter(self.protocol.settings.iter().map(|it| it.name));
             let rules = self.stated_rules();
-            names.retain(|name| !LOCKED.contains(name) && !struck::locks(&self.protocol, &rules, name));
+            names.retain(|name| {
+                !self.protocol.locked_settings.contains(name) && !struck::locks(&self.protocol, &rules, name)
+            });
             if !names.is_empty() {
                 lines.push(format!("controls: {}", names.join(", ")));
             }

@@ -169,7 +169,7 @@ fn stale(plan: &Plan, sequence: &Sequence) -> Vec<Answer> {
 
 /// Returns whether the key of a question begins with one of the kinds.
 fn names_kind(key: &str) -> bool {
-    KINDS.iter().any(|kind| key.split(' ').next() == Some(kind.heading().id))
+    KINDS.iter().any(|kind| key.split(' ').next() == Some(&kind.heading().id))
 }
 
 /// Returns a sentence for each comment to Lightcone that is malformed, or is about nothing in the diagram.

@@ -55,14 +55,14 @@ pub enum Kind {
 
 impl Kind {
     /// Returns the kind's ID and its English name.
-    pub const fn heading(self) -> ScenarioHeading {
+    pub fn heading(self) -> ScenarioHeading {
         let (id, name) = match self {
             Self::HappensTwice => ("happens-twice", english!("review.kind.twice")),
             Self::StopsHalfway => ("stops-halfway", english!("review.kind.halfway")),
             Self::EitherOrder => ("either-order", english!("review.kind.order")),
             Self::Vanishes => ("vanishes", english!("review.kind.vanishes")),
         };
-        ScenarioHeading { id, name }
+        ScenarioHeading { id: id.into(), name: name.into() }
     }
 
     /// Returns the usual fix.

@@ -47,7 +47,7 @@ impl Comparison {
             return self.blame(model, story, &what, property);
         }
         if let Some(property) = self.with.failures().next() {
-            let name = property.name;
+            let name = property.name.clone();
             return match property.is_blocked {
                 true => say!("effect.blocked-anyway", what, name),
                 false => say!("effect.violated-anyway", what, name),
@@ -64,7 +64,7 @@ impl Comparison {
     }
 
     fn blame(&self, model: &Model, story: &Story<'_>, what: &str, property: &Property) -> String {
-        let (name, detail) = (property.name, &property.detail);
+        let (name, detail) = (property.name.clone(), &property.detail);
         let needs_others = baseline::has_other_changes(model, self.fault)
             && baseline::ending(model, Variant::Only(self.fault)).is_some_and(|it| !it.shares(property));
         // A bare detail would seem to explain the headline, so any other property is named.

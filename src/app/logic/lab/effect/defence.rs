@@ -84,9 +84,9 @@ fn outcome<'a>(
     // A property that was violated and is now only blocked has not got worse.
     let is_new = |it: &Property| undefended.failures().all(|other| other.id != it.id);
     let is_worse = |it: &&Property| is_new(it) || !it.is_blocked && !undefended.shares(it);
-    let cured = undefended.failures().find(|it| defended.holds(it.id)).map(|it| it.name);
+    let cured = undefended.failures().find(|it| defended.holds(&it.id)).map(|it| &it.name);
     if let Some(worse) = defended.failures().find(is_worse) {
-        let name = worse.name;
+        let name = &worse.name;
         let text = match (cured, worse.is_blocked) {
             (Some(cured), true) => say!("defence.cured-but-blocked", cured, name),
             (Some(cured), false) => say!("defence.cured-but-violated", cured, name),

@@ -1,6 +1,6 @@
 //! Compares the handler calls of one step in the two stacked runs: their tests, their statements and the state after them.
 
-use lightcone_course::protocols::rules::{Outcome, Path, Role, ShownLine, show};
+use lightcone_course::protocols::rules::{Outcome, TracedLine};
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::HandlerRecord;
 use lightcone_words::say;
@@ -10,8 +10,8 @@ use crate::logic::lab::rules::Replay;
 /// A handler call in one of the two runs.
 pub(super) struct Call<'a> {
     replay: &'a Replay,
+    index: usize,
     record: &'a HandlerRecord,
-    role: &'static Role,
     /// The word that refers to the run in a sentence.
     run: &'static str,
 }
@@ -19,13 +19,14 @@ pub(super) struct Call<'a> {
 impl<'a> Call<'a> {
     /// Returns the call that `event` belongs to, if it has one and its node follows the rules.
     pub(super) fn of(replay: &'a Replay, event: EventId, run: &'static str) -> Option<Self> {
-        let record = replay.calls.get(replay.call_of(event)?)?;
-        Some(Self { replay, record, role: replay.rules.role_of(replay.trace.name(record.node))?, run })
+        let index = replay.call_of(event)?;
+        let record = &replay.calls[index];
+        replay.rules.role(replay.trace.name(record.node)).map(|_| Self { replay, index, record, run })
     }
 
-    /// Returns the path through the handler that the rule panel shows, without the handlers that it calls.
-    fn path(&self) -> Option<Path<'a>> {
-        Path::all(self.role, self.record, &self.replay.trace, &self.replay.run).into_iter().next()
+    /// Returns the lines that the rule panel shows.
+    fn lines(&self) -> Option<Vec<TracedLine>> {
+        Some(self.replay.explain_call(self.index)?.lines)
     }
 }
 
@@ -39,16 +40,16 @@ pub(super) fn contrast(calls: &[Call<'_>; 2]) -> Option<String> {
 fn contrast_lines(calls: &[Call<'_>; 2]) -> Option<String> {
     // Calls with equal records took the same path, and no struck rule would have changed it.
     let [one, other] = calls.each_ref().map(|it| it.record.rules.iter().map(|rule| (&rule.id, &rule.values)));
-    if one.eq(other) {
+    if !calls[0].record.rules.is_empty() && one.eq(other) {
         return None;
     }
-    let (pinned, current) = (calls[0].path()?, calls[1].path()?);
-    if !std::ptr::eq(pinned.handler, current.handler) {
-        let [above, below] = [pinned, current].map(|it| it.handler.lines[0].head());
-        return Some(say!("pin.other-statement", above, below));
+    let (pinned, current) = (calls[0].lines()?, calls[1].lines()?);
+    let (above, below) = (&pinned.first()?.line, &current.first()?.line);
+    if above.text != below.text {
+        return Some(say!("pin.other-statement", above = above.head, below = below.head));
     }
     let runs = calls.each_ref().map(|it| it.run);
-    for (one, other) in pinned.lines().iter().zip(&current.lines()) {
+    for (one, other) in pinned.iter().zip(&current) {
         if let Some(how) = contrast_tests([one, other], runs) {
             return Some(how);
         }
@@ -61,8 +62,8 @@ fn contrast_lines(calls: &[Call<'_>; 2]) -> Option<String> {
 }
 
 /// Compares the outcomes of one line. A strike can change the words of its test, so each run is quoted from its own.
-fn contrast_tests(lines: [&ShownLine; 2], runs: [&str; 2]) -> Option<String> {
-    let tests = lines.map(|it| it.line.test().unwrap_or_default());
+fn contrast_tests(lines: [&TracedLine; 2], runs: [&str; 2]) -> Option<String> {
+    let tests = lines.map(|it| it.line.test.as_deref().unwrap_or_default());
     let (passed, failed) = match lines.map(|it| it.outcome) {
         [Outcome::Taken, Outcome::Failed] => (0, 1),
         [Outcome::Failed, Outcome::Taken] => (1, 0),
@@ -74,7 +75,7 @@ fn contrast_tests(lines: [&ShownLine; 2], runs: [&str; 2]) -> Option<String> {
         }
     };
     let (test, run, other) = (tests[passed], runs[passed], runs[failed]);
-    Some(if lines[failed].line.is_never_taken() {
+    Some(if lines[failed].line.is_never_taken {
         say!("pin.omitted-test", test, run, other)
     } else if test == tests[failed] {
         say!("pin.other-result", test, run)
@@ -84,8 +85,8 @@ fn contrast_tests(lines: [&ShownLine; 2], runs: [&str; 2]) -> Option<String> {
 }
 
 /// Compares the statements of a line that has the same outcome in both runs, if it ran.
-fn contrast_statements(lines: [&ShownLine; 2], runs: [&str; 2]) -> Option<String> {
-    let statements = |run: usize| lines[run].line.action().split("; ");
+fn contrast_statements(lines: [&TracedLine; 2], runs: [&str; 2]) -> Option<String> {
+    let statements = |run: usize| lines[run].line.action.split("; ");
     let own = |run: usize| {
         statements(run).find(|it| !it.is_empty() && statements(1 - run).all(|other| other != *it))
     };
@@ -104,9 +105,9 @@ fn contrast_state(calls: &[Call<'_>; 2]) -> Option<String> {
     if calls[0].record.memory == calls[1].record.memory || calls.iter().any(|it| it.record.is_cut_short) {
         return None;
     }
-    calls[0].role.state.iter().find_map(|field| {
-        let value = |call: &Call<'_>| Some(show(&field.after(call.record)?, &call.replay.trace));
-        let (above, below) = (value(&calls[0])?, value(&calls[1])?);
-        (above != below).then(|| say!("pin.other-state", name = field.name, above, below))
+    let [pinned, current] = calls.each_ref().map(|it| it.replay.rules.state_after(it.replay, it.index));
+    pinned.iter().find_map(|(name, above)| {
+        let (_, below) = current.iter().find(|it| it.0 == *name)?;
+        (above != below).then(|| say!("pin.other-state", name, above, below))
     })
 }

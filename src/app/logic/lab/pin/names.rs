@@ -60,7 +60,7 @@ fn own_name(model: &Model) -> String {
 }
 
 fn scenario_name(model: &Model) -> Option<String> {
-    scenario::active(model).map(|heading| translate(heading.name).to_owned())
+    scenario::active(model).map(|heading| translate(&heading.name).to_owned())
 }
 
 fn joined(mut parts: Vec<String>) -> String {

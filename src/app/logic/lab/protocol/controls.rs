@@ -193,7 +193,7 @@ fn stop_at(model: &mut Model, position: Position) {
     predict::dismiss(model);
     model.update(Msg::Pause);
     model.seek(position);
-    model.announce(scenario::caption(model).map_or_else(|| queries::last_turn(model), str::to_owned));
+    model.announce(scenario::caption(model).map_or_else(|| queries::last_turn(model), |it| it.to_string()));
 }
 
 fn finish(model: &mut Model) {

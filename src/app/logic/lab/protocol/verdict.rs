@@ -69,7 +69,7 @@ pub(crate) fn reported_violation(model: &Model) -> Option<EventId> {
         return reported_event(model);
     }
     let event = violating_event(reported)?;
-    let harm = all.iter().filter(|it| open.is_harm_of(reported.id, it.id)).find_map(violating_event);
+    let harm = all.iter().filter(|it| open.is_harm_of(&reported.id, &it.id)).find_map(violating_event);
     // By the time that the message arrives, its sender may have learned of its mistake.
     let cause = harm.and_then(|harm| trace.cause_elsewhere(trace.turn_first(trace.turn_of(harm))));
     Some(cause.map_or(event, |cause| cause.max(event)))
@@ -85,7 +85,7 @@ pub(super) fn harmless(model: &Model, property: &Property) -> Option<String> {
             let detail =
                 open.explanation(property, &run, model.engine()).unwrap_or_else(|| property.detail.clone());
             [
-                say!("protocol.preserved", name = property.preserved?),
+                say!("protocol.preserved", name = property.preserved.clone()?),
                 say!("protocol.with-detail", verdict, detail),
             ]
         }

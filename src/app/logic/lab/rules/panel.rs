@@ -20,7 +20,7 @@ pub fn is_shown(model: &Model) -> bool {
         return false;
     }
     match model.page.rule.visibility {
-        _ if model.page.is_open(Panel::Predict) => true,
+        _ if model.page.is_open(Panel::Predict) || is_editing(model) => true,
         Visibility::Unused | Visibility::Dismissed => false,
         Visibility::OpenAtEnd(revision) if revision == model.revision() => true,
         Visibility::Automatic if model.page.rule.is_presented => false,
@@ -43,6 +43,7 @@ pub fn close(model: &mut Model) {
     predict::set(model, false);
     model.page.rule.visibility = Visibility::Dismissed;
     model.page.rule.lists_all = false;
+    model.page.rule.is_editing = false;
 }
 
 /// Turns *Predict* on or off. The panel stays on screen either way.
@@ -93,6 +94,20 @@ pub fn lists_all(model: &Model) -> bool {
 /// Lists the whole protocol until the next step or tap, or returns to the step's rule.
 pub fn list_all(model: &mut Model, is_wanted: bool) {
     model.page.rule.lists_all = is_wanted;
+}
+
+/// Returns whether the panel is the editor of the open algorithm.
+pub fn is_editing(model: &Model) -> bool {
+    model.page.rule.is_editing && model.session.spec().algorithm_text().is_some()
+}
+
+/// Turns the panel into the editor, or returns to the step's rule.
+pub fn edit(model: &mut Model, is_wanted: bool) {
+    if model.page.is_open(Panel::Predict) {
+        predict::set(model, false);
+    }
+    (model.page.rule.is_editing, model.page.rule.lists_all) = (is_wanted, false);
+    open(model);
 }
 
 /// Reacts to a step or a tap, before the protocol handles `msg`.

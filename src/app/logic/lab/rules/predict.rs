@@ -7,9 +7,9 @@ pub(in crate::logic::lab) mod questions;
 
 use std::sync::Arc;
 
-use lightcone_course::protocols::rules::{self, Line, ShownLine};
+use lightcone_course::protocols::rules::{self, CodeLine, TracedLine};
 use lightcone_engine::base::{EventId, TrueTime};
-use lightcone_engine::sim::EventKind;
+use lightcone_engine::sim::{EventKind, Word};
 use lightcone_words::say;
 
 use crate::logic::lab::{loaded, protocol, scenario};
@@ -22,15 +22,15 @@ pub struct Prompt {
     /// The node and its input, such as "Orion receives RequestVote".
     pub input: String,
     /// The input's fields, by their names in the pseudocode.
-    pub fields: Vec<(&'static str, String)>,
+    pub fields: Vec<(Word, String)>,
     /// The node's variables before the step, and any other values that decide the answer.
-    pub state: Vec<(&'static str, String)>,
+    pub state: Vec<(Word, String)>,
     /// Whether the node restarts, so that `state` is from before its crash.
     pub is_restart: bool,
     /// The texts of the choices.
-    pub choices: Vec<&'static str>,
+    pub choices: Vec<Word>,
     /// The handler's pseudocode.
-    pub lines: Vec<&'static Line>,
+    pub lines: Vec<CodeLine>,
 }
 
 /// The result of the question that has just been answered.
@@ -198,8 +198,8 @@ pub fn prompt(model: &Model) -> Option<Prompt> {
         fields: step.fields,
         state: step.state.into_iter().map(|it| (it.name, it.before)).chain(step.given).collect(),
         is_restart: protocol::whole_trace(model)?.kind(event) == EventKind::Restart,
-        choices: step.choices.iter().map(|it| it.text).collect(),
-        lines: step.lines.iter().map(|it| it.line).collect(),
+        choices: step.choices.into_iter().map(|it| it.text).collect(),
+        lines: step.lines.into_iter().map(|it| it.line).collect(),
     })
 }
 
@@ -210,7 +210,7 @@ pub fn outcome(model: &Model) -> Option<Outcome> {
     if matches!(model.view.selection, Selection::Event(other) if !step.events.contains(&other.index())) {
         return None;
     }
-    let answer = step.choices.iter().find(|it| it.is_right)?.text;
+    let answer = &step.choices.iter().find(|it| it.is_right)?.text;
     let chosen = choice.and_then(|index| step.choices.get(index));
     let (marked_line, text) = match chosen {
         None => (None, say!("predict.answer", answer)),
@@ -219,7 +219,7 @@ pub fn outcome(model: &Model) -> Option<Outcome> {
             let (earlier, [deciding, ..]) = step.lines.split_at_checked(chosen.deciding_line)? else {
                 return None;
             };
-            let sentences = [Some(refutation(chosen.text, deciding)), earlier_change(earlier, deciding)];
+            let sentences = [Some(refutation(&chosen.text, deciding)), earlier_change(earlier, deciding)];
             (Some(chosen.deciding_line), Vec::from_iter(sentences.into_iter().flatten()).join(" "))
         }
     };
@@ -227,8 +227,8 @@ pub fn outcome(model: &Model) -> Option<Outcome> {
 }
 
 /// Says why the node did not take the branch `choice`, which the line `deciding` ruled out.
-fn refutation(choice: &str, deciding: &ShownLine) -> String {
-    let Some(test) = deciding.line.test() else { return say!("predict.wrong", choice) };
+fn refutation(choice: &str, deciding: &TracedLine) -> String {
+    let Some(test) = &deciding.line.test else { return say!("predict.wrong", choice) };
     let reason = match deciding.outcome {
         rules::Outcome::Taken => say!("predict.test-true", test),
         rules::Outcome::Failed | rules::Outcome::Skipped => say!("predict.test-false", test),
@@ -241,18 +241,18 @@ fn refutation(choice: &str, deciding: &ShownLine) -> String {
 
 /// Names the branch among the `earlier` lines that has assigned to a variable which `deciding` tests, if any. The
 /// question showed the variable's former value.
-fn earlier_change(earlier: &[ShownLine], deciding: &ShownLine) -> Option<String> {
+fn earlier_change(earlier: &[TracedLine], deciding: &TracedLine) -> Option<String> {
     let is_tested = |statement: &&str| {
         let (name, test) =
-            (statement.split_once(" ← ").map(|it| it.0), deciding.line.test().unwrap_or_default());
+            (statement.split_once(" ← ").map(|it| it.0), deciding.line.test.as_deref().unwrap_or_default());
         test.split(' ').any(|word| Some(word) == name)
     };
     // The tests of the branches that enclose the line, each with its level.
     let (mut branches, mut found) = (Vec::<(usize, &str)>::new(), None);
-    for ShownLine { line, .. } in earlier.iter().filter(|it| it.outcome == rules::Outcome::Taken) {
+    for TracedLine { line, .. } in earlier.iter().filter(|it| it.outcome == rules::Outcome::Taken) {
         branches.retain(|it| it.0 < line.level());
-        branches.extend(line.test().map(|test| (line.level(), test)));
-        found = branches.last().map(|it| it.1).zip(line.action().split("; ").find(is_tested)).or(found);
+        branches.extend(line.test.as_deref().map(|test| (line.level(), test)));
+        found = branches.last().map(|it| it.1).zip(line.action.split("; ").find(is_tested)).or(found);
     }
     found.map(|(test, statement)| say!("predict.changed-before", test, statement))
 }

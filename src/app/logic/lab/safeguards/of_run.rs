@@ -1,25 +1,25 @@
 //! The struck safeguards of any run. The grader needs them, so this module must not depend on the model.
 
 use lightcone_course::protocols::Protocol;
-use lightcone_course::protocols::rules::{self, Safeguard};
+use lightcone_course::protocols::rules::Safeguard;
 use lightcone_course::scenes::RunSpec;
 
 use crate::state::session::schedule::{Carried, Carrier};
 
 /// Returns the safeguards that `run` lacks, except for settings that are off in `protocol`'s healthy start too.
-pub fn struck_in(protocol: &Protocol, run: &RunSpec) -> Vec<&'static Safeguard> {
-    let all = rules::of(protocol.heading.id).map_or(&[][..], |rules| &rules.safeguards);
+pub fn struck_in(protocol: &Protocol, run: &RunSpec) -> Vec<Safeguard> {
+    let all = protocol.safeguards();
     let is_default = |it: &Safeguard| it.setting().is_some() && it.is_struck(&protocol.run.spec);
-    all.iter().filter(|it| it.is_struck(run) && !is_default(it)).collect()
+    all.iter().filter(|it| it.is_struck(run) && !is_default(it)).cloned().collect()
 }
 
 /// Returns `run` with the `struck` safeguards restored. Their companions stay, so that only the rules differ.
-pub(super) fn restore(protocol: &Protocol, run: &RunSpec, struck: &[&Safeguard]) -> Option<Carried> {
+pub(super) fn restore(protocol: &Protocol, run: &RunSpec, struck: &[Safeguard]) -> Option<Carried> {
     let restored = struck.iter().try_fold(run.clone(), |run, it| it.restore(&run).ok())?;
     Some(Carrier::of(protocol, run, None).carry(restored))
 }
 
 /// Returns `run` with the `struck` safeguards restored, unless it then suffers other faults and so proves nothing.
-pub(crate) fn restored_run(protocol: &Protocol, run: &RunSpec, struck: &[&Safeguard]) -> Option<RunSpec> {
+pub(crate) fn restored_run(protocol: &Protocol, run: &RunSpec, struck: &[Safeguard]) -> Option<RunSpec> {
     restore(protocol, run, struck).filter(|it| it.has_same_faults).map(|it| it.run)
 }

@@ -12,7 +12,7 @@ pub fn is_offered(model: &Model) -> bool {
 }
 
 /// Asks for a run in which the property with this ID fails, or any property for `None`.
-pub fn start(model: &mut Model, property: Option<&'static str>) {
+pub fn start(model: &mut Model, property: Option<&str>) {
     if !is_offered(model) {
         return;
     }
@@ -23,9 +23,10 @@ pub fn start(model: &mut Model, property: Option<&'static str>) {
     // These would hide the search and its result.
     model.page.set(Panel::Table, false);
     model.page.set(Panel::Measures, false);
-    let request = Request { revision: model.revision(), property };
+    let revision = model.revision();
     if let Some(open) = &mut model.protocol {
-        (open.search, open.search_report) = (Some(request), None);
+        let property = open.protocol.property_names().iter().position(|it| Some(it.1.as_str()) == property);
+        (open.search, open.search_report) = (Some(Request { revision, property }), None);
     }
 }
 

@@ -28,10 +28,6 @@ struct StoredEntry {
 /// Serialises the model's latest changes, back to the last edit of its program. Returns `None` if there are none.
 pub(crate) fn write(model: &Model) -> Option<String> {
     let now = model.session.spec();
-    let has_same_source = |entry: &&UndoEntry| {
-        (entry.run.scene.id, entry.run.program(), entry.run.drawing())
-            == (now.scene.id, now.program(), now.drawing())
-    };
     let store = |entry: &UndoEntry| {
         let (spec, view) = (entry.run.clone(), view_of(now.scene));
         let link = Link { spec, position: entry.position, view, format: FORMAT, hash: NO_HASH.to_owned() };
@@ -45,7 +41,8 @@ pub(crate) fn write(model: &Model) -> Option<String> {
             title: entry.title.clone(),
         }
     };
-    let latest = model.undo.entries.iter().rev().take(MAX_STORED).take_while(has_same_source);
+    let latest =
+        model.undo.entries.iter().rev().take(MAX_STORED).take_while(|it| it.run.has_same_source(now));
     let (stored, notes): (Vec<_>, Vec<Notes>) =
         latest.map(|entry| (store(entry), entry.run.notes().cloned().unwrap_or_default())).unzip();
     (!stored.is_empty()).then(|| STANDARD_NO_PAD.encode(pack(&(stored, notes))))

@@ -4,9 +4,9 @@ use lightcone_course::protocols::task::{FaultKind, Faults, GoalState, Objective,
 use lightcone_diagram::words::{carried, without_margin};
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Act, Engine, MessageRef};
-use lightcone_words::say;
+use lightcone_words::{say, translate};
 
-use super::{current, reason};
+use super::current;
 use crate::logic::address::task_link;
 use crate::logic::lab::protocol::{self, edits};
 use crate::logic::lab::safeguards;
@@ -104,7 +104,7 @@ pub(super) fn allowed(task: &ProtocolTask) -> String {
         kinds => say!("protocol-task.faults", kinds = titles::listed(kinds)),
     };
     let settings = task.protocol.settings.iter().filter(|it| task.unlocked.contains(&it.name));
-    match Vec::from_iter(settings.map(|it| lightcone_words::translate(it.title))).as_slice() {
+    match Vec::from_iter(settings.map(|it| translate(it.title))).as_slice() {
         [] => faults,
         names => say!("protocol-task.settings", faults, names = titles::listed(names)),
     }
@@ -127,7 +127,10 @@ pub(super) fn describe(
             (Standing::Open, missed.unwrap_or_else(|| say!("protocol-task.incomplete")).to_owned())
         }
         (GoalState::CutShort, _) => (Standing::Rejected, say!("protocol-task.cut-short").to_owned()),
-        (GoalState::Harmed(other), _) => (Standing::Rejected, say!("protocol-task.harmed", name, other)),
+        (GoalState::Harmed(other), _) => {
+            let other = translate(task.protocol.property_names()[other].0);
+            (Standing::Rejected, say!("protocol-task.harmed", name, other))
+        }
         (GoalState::NotDueToStrike, _) => (Standing::Rejected, say!("protocol-task.not-struck", name)),
         (GoalState::DueToCommands, _) if task.unlocked.is_empty() => {
             (Standing::Rejected, say!("protocol-task.needs-fault").to_owned())
@@ -135,7 +138,7 @@ pub(super) fn describe(
         (GoalState::DueToCommands, _) => (Standing::Rejected, say!("protocol-task.needs-setting").to_owned()),
         (GoalState::Missed, Objective::Violate) => {
             let verdict = say!("protocol-task.not-violated", name);
-            match reason::for_miss(model.lesson_id(), end.trace()) {
+            match lightcone_course::protocols::explain_miss(model.lesson_id(), end.trace()) {
                 Some(reason) => (Standing::Open, format!("{verdict} {reason}")),
                 None => (Standing::Open, verdict),
             }

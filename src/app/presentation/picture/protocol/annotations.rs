@@ -1,6 +1,6 @@
 //! Chooses the colours and remarks that a protocol's diagram has space for.
 
-use lightcone_course::protocols::Lanes;
+use lightcone_course::protocols::{Lanes, Remarks};
 use lightcone_diagram::{Spotlight, Stack, Staging, View};
 use lightcone_engine::base::EventId;
 
@@ -35,10 +35,10 @@ impl Preview {
                 leases::label_expiry(model.engine(), lock, &shown, light);
             }
         }
-        if has_room && !view.shows("stamps") {
+        if has_room && lanes.remarks == Some(Remarks::Merges) && !view.shows("stamps") {
             merges::label_latest(model.engine(), &staging.key_states, &shown, is_narrow, light);
         }
-        if has_room {
+        if has_room && lanes.remarks == Some(Remarks::Quorums) {
             quorums::label_version(trace, light);
         }
         if view.speaks {

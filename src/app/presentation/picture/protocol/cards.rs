@@ -50,8 +50,8 @@ impl Cards {
     ) {
         let mut events = model.trace().len();
         let moment = Moment::of(model);
-        let key = if let Moment::Key(key) = moment { Some(key) } else { None };
-        let named = key.and_then(|key| key.row);
+        let key = if let Moment::Key(key) = &moment { Some(key) } else { None };
+        let named = key.and_then(|key| key.row.clone());
         if let Some((node, _)) = named {
             subjects.retain(|other| *other != node);
             subjects.insert(0, node);
@@ -68,7 +68,7 @@ impl Cards {
             }
         }
         self.replay_to(model, filter, events);
-        let key_label = key.map_or("", |key| key.label);
+        let key_label = key.map_or("", |key| &key.label);
         let subject = subjects.first().and_then(|node| staging.cards.get(node.index()));
         let topic = subject.and_then(|card| {
             let key = |&(index, row): &(usize, &RowView)| {
@@ -76,7 +76,7 @@ impl Cards {
             };
             Some(card.rows.iter().enumerate().min_by_key(key)?.1.label.clone())
         });
-        let named = named.map(|(_, row)| translate_formatted(lightcone_engine::label(row)).into_owned());
+        let named = named.map(|(_, row)| translate_formatted(lightcone_engine::label(&row)).into_owned());
         let topic = named.or(topic);
         let has_given_disks = model.session.spec().dials().has_given_disks();
         for card in &mut staging.cards {

@@ -105,7 +105,7 @@ pub(super) fn label(
     staging: &mut Staging<'_>,
     light: &mut Spotlight,
 ) {
-    staging.key_events = keys.iter().rev().map(|key| (key.event, key.label)).collect();
+    staging.key_events = keys.iter().rev().map(|key| (key.event, key.label.to_string())).collect();
     let events =
         Vec::from_iter(staging.key_events.iter().map(|(event, _)| *event).chain(evidence.iter().copied()));
     let message = |event: &EventId| message_of(trace, *event).or_else(|| sent_before_crash(trace, *event));

@@ -153,6 +153,9 @@ fn sentence(model: &Model, event: EventId, label: &str) -> String {
         }
         _ if label.is_empty() => say!("said.does-something", name),
         (EventKind::Timer, _) => say!("said.s-timer-runs-out", name, label),
+        (EventKind::Decide, _) if model.session.spec().algorithm_text().is_some() => {
+            say!("said.announces", name, label)
+        }
         (EventKind::Decide, _) => say!("said.decides", name, label),
         // A label such as `writes to disk` already names the action.
         (EventKind::Write, _) if !label.starts_with("writes ") => {

@@ -3,7 +3,7 @@
 //! The actions always come from their *origin*, the run in which the user last edited them. A series of changes
 //! therefore loses nothing, and the origin's settings give the origin's tape again.
 
-use lightcone_course::protocols::{Protocol, record_past};
+use lightcone_course::protocols::{self, Protocol, record_past};
 use lightcone_course::scenes::{Notes, RunSpec, given_disks};
 use lightcone_engine::base::{Seed, map_of};
 use lightcone_engine::sim::{Act, Action, Codec, Settings, Tape};
@@ -45,7 +45,9 @@ impl Carrier {
             Some(source) => Schedule::by_event(source, actions),
             None if actions.is_empty() => Schedule { preamble: Vec::new(), interventions: Vec::new() },
             None => {
-                let recording = record_past(&origin, protocol.end(&origin));
+                let earlier =
+                    (!origin.has_same_source(run)).then(|| protocols::of_own_work(&origin)).flatten();
+                let recording = record_past(&origin, earlier.as_deref().unwrap_or(protocol).end(&origin));
                 let (engine, hidden) = (recording.engine(), &protocol.run.picture.without);
                 Schedule::by_event(Source { trace: engine.trace(), hidden, engine }, actions)
             }
@@ -83,7 +85,12 @@ impl Carrier {
             }
         }
         let mut origin = Vec::new();
-        if self.is_whole && run.seed == self.origin.seed && has_same_settings(&run, &self.origin) {
+        let is_same_text = run.algorithm_text() == self.origin.algorithm_text();
+        if self.is_whole
+            && is_same_text
+            && run.seed == self.origin.seed
+            && has_same_settings(&run, &self.origin)
+        {
             run.tape = self.origin.tape.clone();
             notices.extend(returned(&self.before.actions, &after.actions));
         } else {
@@ -94,7 +101,11 @@ impl Carrier {
             notices.extend(returned(&self.before.actions, &recorded.inactive));
             (run.tape, after.actions) = (recorded.tape, recorded.inactive);
             if self.is_whole && !schedule.interventions.is_empty() {
+                let text = self.origin.text().filter(|_| !is_same_text).map(str::to_owned);
                 Codec::Compact.encode(&StoredOrigin::of(&self.origin), &mut origin);
+                if let Some(text) = text {
+                    Codec::Compact.encode(&text, &mut origin);
+                }
             }
         }
         run.set_notes(Notes { inactive: after.encode(), origin, displaced });
@@ -162,14 +173,18 @@ pub(crate) fn has_same_settings(run: &RunSpec, other: &RunSpec) -> bool {
 
 /// Returns the run in which the user last edited the actions of `run`, unless that is `run` itself.
 pub(crate) fn origin_of(run: &RunSpec) -> Option<RunSpec> {
-    let stored: StoredOrigin = Codec::Compact.decode(&run.notes()?.origin)?;
+    let bytes = &run.notes()?.origin;
+    // The origin's algorithm follows, if it has been edited since.
+    let (stored, mut origin): (StoredOrigin, _) = match Codec::Compact.decode::<(_, String)>(bytes) {
+        Some((stored, text)) => (stored, run.anew().with_linked_program(&text).ok()?),
+        None => (Codec::Compact.decode(bytes)?, run.anew()),
+    };
     let mut settings = Settings { assume: map_of(stored.assume), ..Settings::default() };
     for (name, text) in stored.dials {
         let (owner, dial) = run.find_dial(&name).ok()?;
         let value = dial.parse(owner, &text).ok()?;
         settings.dials.insert(name, value);
     }
-    let mut origin = run.anew();
     origin.set(settings).and_then(|()| origin.check_limits()).ok()?;
     (origin.seed, origin.tape) = (Seed(stored.seed), Tape::new(stored.tape).ok()?);
     origin.set_notes(Notes { inactive: stored.inactive, ..Notes::default() });

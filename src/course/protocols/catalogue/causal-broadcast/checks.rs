@@ -221,4 +221,5 @@ pub(super) const TABLE: super::Table = super::Table {
         ("all-delivered", super::Plain(is_all_delivered)),
         ("point-overtook-target", super::Plain(has_point_overtaken_target)),
     ],
+    ..super::Table::EMPTY
 };

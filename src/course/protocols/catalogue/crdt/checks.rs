@@ -202,4 +202,5 @@ pub(super) const TABLE: super::Table = super::Table {
         ("lagging-replicas", super::Naming(lagging_replicas)),
         ("stranded-update", super::Naming(stranded_update)),
     ],
+    ..super::Table::EMPTY
 };

@@ -148,7 +148,6 @@ fn absent_file(run: &Evidence<'_>) -> Option<Values> {
 
 pub(super) const TABLE: super::Table = super::Table {
     properties: &[("failover-one-primary", one_primary), ("failover-available", available)],
-    milestones: &[],
     observations: &[
         ("false-alarm", super::Naming(false_alarm)),
         ("forced-takeover", super::Plain(is_last_takeover_forced)),
@@ -159,4 +158,5 @@ pub(super) const TABLE: super::Table = super::Table {
         ("stale-write-rejected", super::Plain(is_stale_write_rejected)),
         ("takeover-on-resuming", super::Naming(takeover_on_resuming)),
     ],
+    ..super::Table::EMPTY
 };

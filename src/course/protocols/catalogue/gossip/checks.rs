@@ -118,4 +118,5 @@ pub(super) const TABLE: super::Table = super::Table {
         ("overwritten-news", super::Naming(overwritten_news)),
         ("lagging-nodes", super::Naming(lagging_nodes)),
     ],
+    ..super::Table::EMPTY
 };

@@ -232,4 +232,5 @@ pub(super) const TABLE: super::Table = super::Table {
         ("increment-under-lease", super::Plain(is_increment_under_lease)),
         ("lease-after-expiry", super::Plain(is_lease_after_expiry)),
     ],
+    ..super::Table::EMPTY
 };

@@ -199,4 +199,5 @@ pub(super) const TABLE: super::Table = super::Table {
         ("clock-set-in-exchange", super::Plain(is_clock_set_in_exchange)),
         ("clock-set-since-estimate", super::Plain(is_clock_set_since_estimate)),
     ],
+    ..super::Table::EMPTY
 };

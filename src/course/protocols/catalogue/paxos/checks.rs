@@ -129,7 +129,7 @@ fn stopped_proposers(run: &Evidence<'_>) -> Option<Values> {
 }
 
 /// Returns, for each value that was not chosen at the start, the first acceptance that completes a majority for it.
-pub(super) fn landmarks(run: &Evidence<'_>) -> Vec<Landmark> {
+fn landmarks(run: &Evidence<'_>) -> Vec<Landmark> {
     let (choices, mut landmarks) = (Votes::of(run).choices, Vec::new());
     for (index, &Vote { event, ballot, value, .. }) in choices.iter().enumerate() {
         if let Some(event) = event
@@ -158,4 +158,6 @@ pub(super) const TABLE: super::Table = super::Table {
         ("accepted-without-promises", super::Naming(given_disks::accepted_without_promises)),
         ("chosen-value-replaced", super::Naming(given_disks::chosen_value_replaced)),
     ],
+    landmarks: &[("paxos-agreement", landmarks)],
+    ..super::Table::EMPTY
 };

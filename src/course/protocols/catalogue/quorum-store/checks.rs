@@ -4,9 +4,9 @@
 mod versions;
 
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
-use lightcone_engine::sim::{EventKind, NodeStatus, Note};
+use lightcone_engine::sim::{EventKind, NodeStatus, Note, Trace};
 use lightcone_programs::customer::{GAVE_UP, WRITE};
-use lightcone_programs::store::{Member, QuorumClient};
+use lightcone_programs::store::{KEEPS, Member, QuorumClient};
 use lightcone_words::{say, translated};
 
 use super::observations::Values;
@@ -126,6 +126,22 @@ fn absent_replicas(run: &Evidence<'_>) -> Option<Values> {
     Some(vec![("absent", absence::cut_off(run, run.trace().node(last_reply(run)?), &servers(run))?)])
 }
 
+/// Returns the values that the replicas' edited disks hold at the start.
+pub(in crate::protocols) fn values_on_disks(trace: &Trace) -> Vec<u64> {
+    let at_start = trace.events().take_while(|it| trace.turn_of(*it) == 0);
+    let kept = at_start.filter(|it| trace.label_word(*it) == KEEPS);
+    kept.filter_map(|it| trace.label_number(it)).map(u64::from).collect()
+}
+
+/// R and W, which leave the quorums without an overlap if their sum is at most N.
+const QUORUM_SIZES: super::Combination = super::Combination {
+    dial: "two-questions.reads",
+    is_struck: |run| run.dials().quorums().is_some_and(|it| !it.overlap()),
+    dials: |run, is_struck| {
+        run.dials().quorums().map_or_else(Vec::new, |it| it.settings_with_overlap(!is_struck))
+    },
+};
+
 pub(super) const TABLE: super::Table = super::Table {
     properties: &[("answered", answered)],
     milestones: &[("answered", say!("milestone.operations"), last_reply)],
@@ -137,4 +153,6 @@ pub(super) const TABLE: super::Table = super::Table {
         ("conflicting-copies", super::Naming(versions::conflicting_copies)),
         ("unversioned-copy", super::Naming(versions::unversioned_copy)),
     ],
+    combinations: &[("quorum sizes", &QUORUM_SIZES)],
+    ..super::Table::EMPTY
 };

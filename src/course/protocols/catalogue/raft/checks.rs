@@ -4,6 +4,8 @@
 mod elections;
 #[path = "impossible.rs"]
 mod impossible;
+#[path = "task.rs"]
+mod task;
 #[path = "violations.rs"]
 mod violations;
 
@@ -65,9 +67,27 @@ fn leader<'a>(run: &Evidence<'a>) -> Option<(NodeId, &'a Server)> {
     servers.filter(|it| it.1.role() == Role::Leader).max_by_key(|it| it.1.term())
 }
 
+/// Returns the servers that believe that they lead, highest term first.
+pub(in crate::protocols) fn leaders(engine: &Engine) -> Vec<NodeId> {
+    let mut leaders = Vec::new();
+    for node in NodeId::first(engine.setup().nodes.len()) {
+        if let Some(server) = engine.program::<Server>(node).filter(|it| it.role() == Role::Leader) {
+            leaders.push((server.term(), node));
+        }
+    }
+    leaders.sort_unstable();
+    leaders.into_iter().rev().map(|(_, node)| node).collect()
+}
+
+/// Returns the server that leads the highest term, if it is up.
+pub(in crate::protocols) fn sitting_leader(engine: &Engine) -> Option<NodeId> {
+    let is_current = |server: &Server| !is_deposed(engine, server.term());
+    leaders(engine).first().copied().filter(|node| engine.program(*node).is_some_and(is_current))
+}
+
 /// Returns whether any server, even one that has crashed since, has won a term after `term`. That no longer counts once
 /// so many disks are lost that only a minority knows of a later term.
-pub(in crate::protocols) fn is_deposed(engine: &Engine, term: u32) -> bool {
+fn is_deposed(engine: &Engine, term: u32) -> bool {
     let (trace, nodes) = (engine.trace(), &engine.setup().nodes);
     let (mut is_won, mut has_lost_disk, mut is_later) = (false, false, vec![false; trace.nodes()]);
     for event in trace.events() {
@@ -291,4 +311,6 @@ pub(super) const TABLE: super::Table = super::Table {
         ("leader-unelectable", super::Naming(impossible::unelectable_leader)),
         ("vote-ahead", super::Naming(impossible::vote_ahead)),
     ],
+    misses: &[("task-raft-forgotten-log", task::explain_miss)],
+    ..super::Table::EMPTY
 };

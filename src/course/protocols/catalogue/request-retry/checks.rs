@@ -142,4 +142,5 @@ pub(super) const TABLE: super::Table = super::Table {
         ("retried-request", super::Naming(retried_request)),
         ("absent-executor", super::Naming(absent_executor)),
     ],
+    ..super::Table::EMPTY
 };

@@ -1,8 +1,12 @@
 //! The properties of a distributed snapshot.
 
+use std::cell::RefCell;
+
 use lightcone_engine::base::{EventId, MessageId, NodeId};
-use lightcone_engine::sim::{EventKind, Trace};
-use lightcone_programs::ledger::{LISTENS, PAYS, Packet, SUM, UNDER_WAY, WRITES_DOWN};
+use lightcone_engine::sim::{Act, Engine, EventKind, ScriptStep, Trace};
+use lightcone_programs::ledger::{
+    FifoStation, LISTENS, PAYS, Packet, SUM, UNDER_WAY, WRITES_DOWN, split_payment,
+};
 use lightcone_words::{say, translated};
 
 use super::observations::Values;
@@ -235,6 +239,30 @@ fn untold(run: &Evidence<'_>, mut nodes: Vec<NodeId>) -> Option<String> {
     Some(say!("cause.snapshot.untold", names = names(run, &nodes)))
 }
 
+/// Lists the channel and the sequence number of each message that the FIFO channels of `node` are holding back.
+pub fn buffered(engine: &Engine, node: NodeId) -> Vec<(usize, u32)> {
+    engine.program::<FifoStation>(node).map(FifoStation::buffered).unwrap_or_default()
+}
+
+/// Returns the amounts that neither the script nor one of the `other` actions has, with the round ones first.
+pub(in crate::protocols) fn unused_amounts(engine: &Engine, other: &[&Act]) -> Vec<u64> {
+    let mut amounts = vec![20, 10, 30, 15, 25, 5];
+    amounts.extend((1..50).filter(|it| it % 5 != 0));
+    for act in other {
+        if let Act::Order { number, .. } = act {
+            amounts.retain(|it| it != number);
+        }
+    }
+    let amounts = RefCell::new(amounts);
+    engine.setup().script.clone().retain(|step| {
+        if let ScriptStep::Order(_, order) = step {
+            amounts.borrow_mut().retain(|it| *it != u64::from(split_payment(order.number).1));
+        }
+        true
+    });
+    amounts.into_inner()
+}
+
 pub(super) const TABLE: super::Table = super::Table {
     properties: &[("snapshot-conserved", conserved), ("snapshot-complete", complete)],
     milestones: &[("snapshot-complete", say!("milestone.snapshot"), total)],
@@ -243,4 +271,5 @@ pub(super) const TABLE: super::Table = super::Table {
         ("stall", super::Naming(stall)),
         ("several-initiators", super::Naming(several_initiators)),
     ],
+    ..super::Table::EMPTY
 };

@@ -273,4 +273,5 @@ pub(super) const TABLE: super::Table = super::Table {
         ("all-in-doubt", super::Plain(are_all_in_doubt)),
         ("told-by-peer", super::Plain(is_told_by_peer)),
     ],
+    ..super::Table::EMPTY
 };

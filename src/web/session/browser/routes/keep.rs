@@ -10,7 +10,7 @@ use lightcone_app::route::{Form, ProtocolRoute, Route};
 use lightcone_app::shell::Screen;
 use lightcone_app::storage_keys::BORROWED_SCENE;
 use lightcone_app::subject::Subject;
-use lightcone_course::scenes::drawing;
+use lightcone_course::scenes::{algorithm, drawing};
 
 use super::situation;
 use crate::kit::el::follow;
@@ -137,7 +137,7 @@ fn is_same_location(model: &Model, now: &Route, wanted: &Route) -> bool {
     let is_other_step = now.step_name().is_some_and(is_id) && now.step_name() != wanted.step_name();
     matches!(now, Route::Start | Route::Lab | Route::Switches)
         || matches!((now, wanted), (Route::Debris { .. }, Route::Debris { .. }))
-        || matches!((now, wanted), (Route::Link(_), Route::Protocol(route)) if route.id == drawing::ID)
+        || matches!((now, wanted), (Route::Link(_), Route::Protocol(route)) if [drawing::ID, algorithm::ID].contains(&route.id.as_str()))
         || now.lesson_id().is_some_and(|id| Some(id) == wanted.lesson_id()) && !is_other_step
 }
 

@@ -1,7 +1,7 @@
 //! Pseudocode in the rule panel, plain or with the path that a step took through it.
 
-use lightcone_app::lab::rules::{Outcome, ShownLine};
-use lightcone_course::protocols::rules::{Line, LineKind};
+use lightcone_app::lab::rules::{Outcome, TracedLine};
+use lightcone_course::protocols::rules::{CodeLine, LineKind};
 
 use super::strike;
 use crate::kit::dom;
@@ -13,19 +13,19 @@ use crate::session::page::Page;
 const MAX_INLINE: usize = 8;
 
 /// Builds pseudocode without any marks or values, and without the procedures that it calls.
-pub(crate) fn plain_lines(page: Page, lines: &[&'static Line]) -> El {
+pub(crate) fn plain_lines(page: Page, lines: &[CodeLine]) -> El {
     let own = lines.iter().filter(|line| line.call_depth == 0);
     el("ol").class("rule-code").children(own.map(|line| with_text(page, el("li"), line, line.depth)))
 }
 
 /// Builds a handler as a step ran it, and a separate list for its procedures if they do not fit in it. `deciding` is
 /// the index of the line that refutes a prediction, if any.
-pub(super) fn taken_lines(page: Page, lines: &[ShownLine], deciding: Option<usize>) -> (El, Option<El>) {
-    let is_shown = |it: &ShownLine| it.line.call_depth == 0 || it.outcome != Outcome::Skipped;
+pub(super) fn taken_lines(page: Page, lines: &[TracedLine], deciding: Option<usize>) -> (El, Option<El>) {
+    let is_shown = |it: &TracedLine| it.line.call_depth == 0 || it.outcome != Outcome::Skipped;
     let is_inline = lines.iter().filter(|it| is_shown(it) && it.line.depth > 0).count() < MAX_INLINE;
     let (mut own, mut called) = (Vec::new(), Vec::new());
     for (index, shown) in lines.iter().enumerate().filter(|it| is_shown(it.1)) {
-        let (&Line { depth, call_depth, .. }, is_deciding) = (shown.line, deciding == Some(index));
+        let (&CodeLine { depth, call_depth, .. }, is_deciding) = (&shown.line, deciding == Some(index));
         if call_depth == 0 {
             own.push(taken_line(page, shown, depth, is_deciding));
         } else if !is_inline {
@@ -38,8 +38,8 @@ pub(super) fn taken_lines(page: Page, lines: &[ShownLine], deciding: Option<usiz
     (el("ol").class("rule-code").children(own), called)
 }
 
-fn taken_line(page: Page, shown: &ShownLine, depth: usize, is_deciding: bool) -> El {
-    let (line, test) = (shown.line, shown.test.as_deref());
+fn taken_line(page: Page, shown: &TracedLine, depth: usize, is_deciding: bool) -> El {
+    let (line, test) = (&shown.line, shown.test.as_deref());
     let (class, outcome) = match (shown.outcome, test) {
         (Outcome::Taken, _) if line.kind == LineKind::On => {
             return with_text(page, el("li").class("is-head"), line, depth);
@@ -54,7 +54,8 @@ fn taken_line(page: Page, shown: &ShownLine, depth: usize, is_deciding: bool) ->
     if line.text == "else:" {
         item = item.attr("data-bare", "");
     }
-    if matches!(line.kind, LineKind::If | LineKind::Elif) && shown.outcome != Outcome::Skipped {
+    let is_refused = line.kind == LineKind::On && shown.outcome == Outcome::Failed && test.is_some();
+    if is_refused || matches!(line.kind, LineKind::If | LineKind::Elif) && shown.outcome != Outcome::Skipped {
         item = item.text(" ").child(result(shown.outcome == Outcome::Taken, test));
     }
     if is_deciding {
@@ -75,7 +76,7 @@ fn result(holds: bool, reason: Option<&str>) -> El {
 }
 
 /// Indents `item`, and appends the line's text.
-fn with_text(page: Page, item: El, line: &Line, depth: usize) -> El {
+fn with_text(page: Page, item: El, line: &CodeLine, depth: usize) -> El {
     dom::set_style(item.raw(), "--depth", &depth.to_string());
     strike::append_text(page, item, line)
 }

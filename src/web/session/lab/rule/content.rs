@@ -1,13 +1,12 @@
 //! The content of the rule panel: one step's rule, a question about it or all rules, and the controls around them.
 
 use lightcone_app::lab::rules::{self, Explanation, defence, panel, predict};
-use lightcone_app::lab::safeguards;
+use lightcone_app::lab::{algorithm, safeguards};
 use lightcone_app::{Model, Panel};
-use lightcone_course::protocols::rules::{Handler, Role};
 use lightcone_engine::base::EventId;
 use lightcone_words::translate;
 
-use super::{code, state};
+use super::{code, editor, state};
 use crate::kit::el::{El, button, el};
 use crate::kit::icons::{CLOSE, icon_button};
 use crate::kit::prelude::*;
@@ -26,12 +25,14 @@ enum Subject {
     /// What a defence did to the selected message.
     Defence(defence::Note),
     AllRules,
+    Editor,
 }
 
 impl Subject {
     fn of(model: &Model) -> Self {
         match predict::title(model) {
             Some(title) => Self::Question(title),
+            None if panel::is_editing(model) => Self::Editor,
             None if panel::lists_all(model) => Self::AllRules,
             None => match panel::tapped_message(model) {
                 Some(note) => Self::Defence(note),
@@ -49,10 +50,12 @@ pub(crate) fn content(page: Page) -> Vec<El> {
         page.has_heartbeats.track();
         let subject = Subject::of(model);
         // The list keeps its scroll position when a safeguard is struck in it.
-        let revision = (subject != Subject::AllRules).then(|| model.revision());
-        (subject, revision, model.run_heading().map(|it| it.id))
+        let revision = (!matches!(subject, Subject::AllRules | Subject::Editor)).then(|| model.revision());
+        let text = algorithm::text(model).filter(|_| subject == Subject::AllRules).map(str::to_owned);
+        (subject, revision, model.run_heading().map(|it| it.id), text)
     });
     let lists_all = move || subject.with(|it| it.0 == Subject::AllRules);
+    let is_editing = move || subject.with(|it| it.0 == Subject::Editor);
     let is_asking = move || subject.with(|it| matches!(it.0, Subject::Question(_)));
     let body = move || {
         let (subject, ..) = subject.get();
@@ -60,15 +63,17 @@ pub(crate) fn content(page: Page) -> Vec<El> {
     };
     let flip_list = |model: &mut Model| panel::list_all(model, !panel::lists_all(model));
     let list = button("link", move || page.change(flip_list))
-        .has_by("hidden", is_asking)
+        .has_by("hidden", move || is_asking() || is_editing())
         .text_by(move || if lists_all() { say!("rule.this-step") } else { say!("rule.all") }.to_owned());
     let name = say!("rule.close");
+    let controls = [list, editor::toggle(page), predict_switch(page).has_by("hidden", is_editing)];
     let sheet = el("div")
         .class("rule-sheet")
-        .class_by("lists-all", lists_all)
+        .class_by("lists-all", move || lists_all() || is_editing())
+        .class_by("is-editing", is_editing)
         .class_by("is-asking", is_asking)
         .shows(body)
-        .child(el("div").class("rule-controls").children([list, predict_switch(page)]))
+        .child(el("div").class("rule-controls").children(controls))
         .child(icon_button("icon quiet rule-close", name, name, CLOSE, move || super::close(page)));
     vec![sheet, announcement(page)]
 }
@@ -84,6 +89,7 @@ fn body(page: Page, subject: Subject) -> Vec<El> {
         Subject::Question(title) => (title, vec![question(page)]),
         Subject::Defence(note) => (note.title.clone(), vec![defence_note(&note)]),
         Subject::AllRules => (say!("rule.all").to_owned(), all_rules(page)),
+        Subject::Editor => return editor::view(page),
     };
     // The body can scroll, so the keyboard must be able to reach it.
     let body =
@@ -133,13 +139,12 @@ fn step(page: Page, explanation: Option<Explanation>, deciding: Option<usize>) -
 }
 
 fn all_rules(page: Page) -> Vec<El> {
-    let handler = |handler: &'static Handler| code::plain_lines(page, &Vec::from_iter(&handler.lines));
-    let role = |role: &'static Role| {
-        let handlers = page.read(|model| rules::listed(model, role));
-        std::iter::once(el("h3").text(translate(role.title))).chain(handlers.into_iter().map(handler))
-    };
     let has_controls = page.read(|model| !model.features().is_task && !safeguards::all(model).is_empty());
     let hint = has_controls.then(|| el("p").class("rule-hint").text(say!("rule.strike-hint")));
-    let roles = page.read(rules::of).map_or(&[][..], |rules| &rules.roles);
-    hint.into_iter().chain(roles.iter().flat_map(role)).collect()
+    let mut all = Vec::from_iter(hint);
+    for listing in page.read(rules::listed) {
+        all.push(el("h3").text(translate(&listing.role)));
+        all.extend(listing.handlers.iter().map(|lines| code::plain_lines(page, lines)));
+    }
+    all
 }

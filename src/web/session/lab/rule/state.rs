@@ -19,12 +19,12 @@ pub(super) fn changes(state: &[StateChange]) -> El {
 fn change(change: &StateChange) -> El {
     let before = el("dd").child(value(&change.before)).text(" ");
     if change.before == change.after {
-        return row(change.name, before.child(el("i").text(say!("rule.unchanged"))))
+        return row(&change.name, before.child(el("i").text(say!("rule.unchanged"))))
             .class("rule-variable is-unchanged");
     }
     let arrow = el("span").attr("aria-hidden", "true").text("→ ");
     let after = value(&change.after).class("rule-value is-new");
-    row(change.name, before.children([spoken(say!("rule.becomes")), arrow, after]))
+    row(&change.name, before.children([spoken(say!("rule.becomes")), arrow, after]))
 }
 
 fn row(name: &str, values: El) -> El {

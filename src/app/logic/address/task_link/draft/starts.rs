@@ -80,8 +80,8 @@ fn with_usual_settings(open: &Protocol, run: &RunSpec) -> RunSpec {
     for (name, value) in &run.settings().dials {
         let (mut changed, mut settings) = (usual.clone(), usual.settings().clone());
         settings.dials.insert(name.clone(), *value);
-        let is_strike = |it: &&Safeguard| {
-            it.setting() == Some(name.as_str()) || run.struck_by(name, *value) == Some(it.id)
+        let is_strike = |it: &Safeguard| {
+            it.setting() == Some(name.as_str()) || run.struck_by(name, *value) == Some(&it.id)
         };
         let is_start = given_disks::node_of(name).is_some()
             || rules.iter().any(is_strike)

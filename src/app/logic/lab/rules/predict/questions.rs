@@ -35,12 +35,13 @@ pub(in crate::logic::lab) fn list(model: &Model) -> Vec<Question> {
         if !is_visible || questions.last().is_some_and(|last| last.turn == turn) {
             continue;
         }
-        let Some(step) = replay.explain(dot.first).filter(|it| it.choices.len() >= 2) else { continue };
+        let Some(step) = rules::of_event(&replay, dot.first).filter(|it| it.choices.len() >= 2) else {
+            continue;
+        };
         let input = EventId(step.events.start as u32);
         let Some(before) = position_before(model, trace, dot, input) else { continue };
         let is_key = keys.iter().any(|key| step.events.contains(&key.index()));
-        let is_new =
-            known.insert((replay.rules.role_of(trace.name(dot.node)).map(|it| it.title), step.branch));
+        let is_new = known.insert((replay.rules.role(trace.name(dot.node)), step.branch));
         if !is_key && !is_new {
             repetitions += 1;
             if repetitions % REPETITIONS != 0 {

@@ -37,12 +37,13 @@ impl LiveScenario {
             Some(Control::Scenarios(ids)) if ids.contains(own) => &ids[..],
             _ => std::slice::from_ref(own),
         };
-        let headings = Vec::from_iter(ids.iter().filter_map(|id| offered.iter().find(|it| it.id == id)));
+        let headings =
+            Vec::from_iter(ids.iter().filter_map(|id| offered.iter().find(|it| it.id == id.as_str())));
         let routes = headings
             .iter()
-            .map(|it| ProtocolRoute { run: Some(ProtocolRun::Scenario(it.id.to_owned())), ..route.clone() });
-        let names = headings.iter().map(|it| translate(it.name).to_owned());
-        let initial = headings.iter().position(|it| it.id == own)?;
+            .map(|it| ProtocolRoute { run: Some(ProtocolRun::Scenario(it.id.to_string())), ..route.clone() });
+        let names = headings.iter().map(|it| translate(&it.name).to_owned());
+        let initial = headings.iter().position(|it| it.id == own.as_str())?;
         let mut model = Model::new(scenes::OPENING);
         model.update(Msg::Guide(LessonMsg::Calm(true)));
         let mut live = Self {
@@ -143,7 +144,7 @@ fn narration(model: &Model) -> Option<Caption> {
     let mut caption = protocol::caption(model)?;
     if let Some(news) = caption.text.strip_suffix(say!("protocol.all-hold")) {
         let names =
-            Vec::from_iter(protocol::properties(model).iter().map(|it| translate(it.name))).join(", ");
+            Vec::from_iter(protocol::properties(model).iter().map(|it| translate(&it.name))).join(", ");
         caption.text = format!("{news}{}", say!("protocol.these-hold", names));
     }
     Some(caption)

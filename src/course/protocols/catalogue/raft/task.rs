@@ -1,21 +1,16 @@
-//! Explains why an attempt misses the goal of a built-in task, where neither the picture nor the headline does.
+//! Explains why an attempt misses the goal of Raft's built-in task, where neither the picture nor the headline does.
 
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::{EventKind, Trace};
-use lightcone_words::say;
+use lightcone_words::{say, translated};
 
-use crate::logic::address::task_link;
-
-/// Says why the run with this `trace` does not violate the property of the task `id`, if that is known.
-pub(super) fn for_miss(id: &str, trace: &Trace) -> Option<String> {
-    if task_link::built_in_id("raft") != Some(id) {
-        return None;
-    }
+/// Says why the run with this `trace` overwrites no committed entry, if that is known.
+pub(super) fn explain_miss(trace: &Trace) -> Option<String> {
     let crashes = Vec::from_iter(trace.events().filter(|it| trace.kind(*it) == EventKind::Crash));
     let last_crash = *crashes.last()?;
     let is_commit = |event: &EventId| trace.label_word(*event).starts_with("commits");
     if trace.events().find(is_commit).is_none_or(|first| last_crash < first) {
-        return Some(say!("protocol-task.raft.no-commit").to_owned());
+        return Some(translated!("protocol-task.raft.no-commit").to_owned());
     }
     let win = trace
         .events()

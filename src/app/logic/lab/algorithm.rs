@@ -1,0 +1,77 @@
+//! Edits the open algorithm, and opens a text as one. This code loads with the language.
+
+use lightcone_course::protocols::algorithm::{self, Algorithm, EXAMPLE, Error};
+use lightcone_course::protocols::catalogue::TEXTS;
+use lightcone_words::say;
+
+use super::{address, protocol};
+use crate::Model;
+use crate::logic::address::route::{ProtocolRoute, ProtocolRun, RuleMode};
+
+/// Returns the text of the open algorithm, if one is open.
+pub fn text(model: &Model) -> Option<&str> {
+    model.protocol.as_ref().and(model.session.spec().algorithm_text())
+}
+
+/// Returns the text that *Edit* opens in place of the open protocol, if that is a built-in one with a text.
+pub fn built_in_text(model: &Model) -> Option<&'static str> {
+    let id = model.run_heading().filter(|_| !model.features().is_task)?.id;
+    TEXTS.iter().find(|it| it.0 == id).map(|it| it.1)
+}
+
+/// Returns the URL fragment that opens `text` in the editor, at the end of its prepared run.
+///
+/// # Errors
+/// Fails with the first mistake in the text.
+pub fn address(text: &str) -> Result<String, Error> {
+    let protocol = algorithm::of(Algorithm::parse(text)?);
+    let link = address::link_to_end(&protocol, protocol.run.spec.clone()).write();
+    let run = Some(ProtocolRun::Link(link.trim_start_matches('#').to_owned()));
+    Ok(ProtocolRoute { run, rule: RuleMode::Edit, ..ProtocolRoute::bare(protocol.heading.id) }.to_fragment())
+}
+
+/// Gives the open algorithm another `text`, as one undo step. The user's actions stay with their events.
+///
+/// # Errors
+/// Fails with the first mistake in the text, and leaves the run as it is. A mistake in a scenario is reported too, but
+/// does not keep the text from running.
+pub fn edit(model: &mut Model, text: &str) -> Result<(), Error> {
+    let algorithm = Algorithm::parse(text)?;
+    if self::text(model).is_some_and(|running| running != algorithm.source()) {
+        model.finish_rerun();
+        let run = model.spec().with_algorithm(algorithm);
+        protocol::rebuild(model, run, say!("algorithm.edited").to_owned());
+    }
+    protocol::current(model).map_or(Ok(()), |open| algorithm::check_scenarios(open))
+}
+
+/// Returns the built-in text from which `text` derives, which is the one with the same title.
+pub fn original(text: &str) -> Option<&'static str> {
+    fn title(text: &str) -> Option<&str> {
+        text.lines().find_map(|line| Some(line.strip_prefix("title:")?.trim()))
+    }
+    TEXTS.map(|it| it.1).into_iter().chain([EXAMPLE]).find(|it| title(it) == title(text))
+}
+
+/// Returns the numbers of the lines of `text` that differ from its [`original`]. The line after a deleted one counts.
+pub fn changed_lines(text: &str) -> Vec<u32> {
+    let Some(original) = original(text) else { return Vec::new() };
+    let [old, new] = [original, text].map(|it| Vec::from_iter(it.lines().map(str::trim_end)));
+    // The lengths of the longest common subsequences of all their ends.
+    let mut common = vec![vec![0_u16; new.len() + 1]; old.len() + 1];
+    for (i, j) in (0..old.len()).rev().flat_map(|i| (0..new.len()).rev().map(move |j| (i, j))) {
+        common[i][j] =
+            if old[i] == new[j] { common[i + 1][j + 1] + 1 } else { common[i + 1][j].max(common[i][j + 1]) };
+    }
+    let (mut changed, mut i, mut j) = (Vec::new(), 0, 0);
+    while j < new.len() {
+        if old.get(i) == Some(&new[j]) {
+            (i, j) = (i + 1, j + 1);
+            continue;
+        }
+        changed.push(j as u32 + 1);
+        if i < old.len() && common[i + 1][j] >= common[i][j + 1] { i += 1 } else { j += 1 }
+    }
+    changed.dedup();
+    changed
+}
