@@ -88,6 +88,13 @@ fn a_mistake_names_its_place_and_a_text_stays_text() {
 }
 
 #[test]
+fn the_readme_and_the_tutorial_show_the_example_file() {
+    let block = format!("```algo\n{}```", include_str!("../../../examples/payment.algo"));
+    assert!(include_str!("../../../README.md").contains(&block));
+    assert!(include_str!("../../../docs/guide/algorithms.md").contains(&block));
+}
+
+#[test]
 fn the_examples_of_the_reference_page_run() {
     let page = include_str!("../../../docs/reference/pseudocode.md");
     let texts = Vec::from_iter(page.split("```algo\n").skip(1).map(|rest| rest.split("```").next().unwrap()));

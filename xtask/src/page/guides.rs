@@ -11,10 +11,11 @@ use crate::{TaskResult, shell};
 
 /// The manual pages listed on the *Teach* screen, in order. All pages that they link to are included in the
 /// site too.
-const LISTED: [&str; 13] = [
+const LISTED: [&str; 14] = [
     "docs/guide/getting-started.md",
     "docs/guide/concepts.md",
     "docs/guide/switches.md",
+    "docs/guide/algorithms.md",
     "docs/guide/screens.md",
     "docs/guide/running-a-diagram.md",
     "docs/guide/courses.md",
