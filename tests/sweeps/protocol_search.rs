@@ -90,7 +90,7 @@ fn search_breaks_the_safeguards_without_their_reviewed_runs() {
                     question.budget = 3_000;
                 }
                 // A setting that is off in the healthy start is not blamed.
-                let is_default = !question.struck.contains(&safeguard);
+                let is_default = !question.struck.contains(safeguard);
                 let is_broken = finish(&question).0.is_some_and(|it| it.is_due_to_struck_rule || is_default);
                 offered += 1;
                 if !is_broken {
