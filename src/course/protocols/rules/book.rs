@@ -1,4 +1,4 @@
-//! What the Lab asks about a protocol's rules: which there are, which can be struck, and which lines a step ran.
+//! The interface through which the Lab lists a protocol's rules, strikes them, and finds the lines that a step ran.
 
 use std::fmt::Debug;
 use std::ops::Range;

@@ -1,4 +1,4 @@
-//! What a search of an algorithm has left untested, so that no property passes in silence.
+//! The lines and `sometimes` properties that a search of an algorithm has not reached.
 
 use lightcone_engine::sim::Word;
 use lightcone_pseudocode::{Bits, PropertyKind};

@@ -29,7 +29,7 @@ pub struct WhatIf {
 pub struct Entry {
     /// The struck rule, or `None` if the algorithm fails with all its rules.
     pub rule: Option<Safeguard>,
-    /// What was found.
+    /// The result of the trial.
     pub finding: Finding,
     /// The finding as a clause.
     pub says: String,
