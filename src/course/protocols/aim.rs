@@ -1,4 +1,16 @@
-//! The keys of the protocol file that tell the Lab where to aim a fault.
+//! The keys of the protocol file that tell the Lab and the search where to aim a fault.
+//!
+//! All are optional. Each event is a send, written as in a scenario's `step`.
+//!
+//! - `clients`: the nodes that only use the protocol, as in `C1`. The Lab prefers faults that spare them.
+//! - `tolerates`: the nodes that may stay crashed without stopping progress. Write `a minority of`, `one of`
+//!   or `any of`, and the nodes. Repeat the line for each group. The search reports a blocked run only if
+//!   every other crash is repaired.
+//! - `search runs`: the search's default budget, if 40,000 runs take more than a few seconds. A run of more
+//!   than twice the healthy length gets a share of it.
+//! - `lose`: the message whose loss the Lab tries first, as in `3rd send "AppendEntries" at S1`.
+//! - `alter`: the message that the attacker alters if a replay does no harm, and the value of `secure.byte`,
+//!   as in `send "go" at C | 1`.
 
 use lightcone_engine::base::{MessageId, NodeId};
 use lightcone_engine::sim::{Engine, Trace};

@@ -1,5 +1,18 @@
-//! The keys of the protocol file with which a user composes a run: the nodes' commands, the empty start, and the
-//! tests of edited disks.
+//! The keys of the protocol file with which a user composes a run: the nodes' commands, the empty start, and
+//! the tests of edited disks. All are optional. Built-in tasks offer only the `command` lines instead.
+//!
+//! - `offer`: the nodes, a label and a command, as in `G1, G2 | Broadcast target {n} | target NEXT`. `{n}` is
+//!   the command's argument: a number, `NEXT` for a new value each time, or `AMOUNT` for an amount that no
+//!   other command has and that the node can afford. The menu omits a command that would have no effect.
+//! - `timeout`: the nodes and the timers that *Time out* may fire, as in `A, B | timeout`. It is offered
+//!   while one of these is the node's earliest timer. A third field replaces the label, as in
+//!   `C | send | Send the decision`.
+//! - `wipe`: the nodes that offer *Restart without disk*.
+//! - `empty`: the settings of *Empty run*, beginning with `protocol.workload = empty`, which drops the
+//!   script's commands. A program or check that expects work to start by itself must read
+//!   `Dials::is_empty_run`.
+//! - `impossible`: a test of edited disks, and a sentence that names the rule which they break, as in
+//!   `observed NAME | sentence`. The Lab shows the first that applies.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Act, Engine, EventKind, Order, Settings, Trace, Word};

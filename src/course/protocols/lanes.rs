@@ -1,7 +1,26 @@
-//! The keys of the protocol file that annotate the lanes: each node's role, the band that shows its key state, a
-//! snapshot's cut, and the clock readings at events.
+//! The keys of the protocol file that annotate the lanes.
 //!
-//! A band reads the rows of its node's card, so the two always agree in value and colour.
+//! Nodes are named by their IDs, and rows by their labels on the node's card. A band reads the rows of its
+//! node's card, so the two always agree in value and colour.
+//!
+//! - `role`: the nodes' role, as in `Vega, Lyra = acceptor`. It appears below the lane's name and on the
+//!   card. Give every node one.
+//! - `band`: the nodes' key state, as in `Vega, Lyra = promised {promised} | accepted {accepted}`. Each part
+//!   names one row, which must hold a value, a count or a vector. It is omitted while that row is empty, or
+//!   is 0 if the part ends in `unless 0`.
+//! - `snapshot`: four rows, separated by `|`: the amount that a node holds, has recorded, has recorded in
+//!   transit, and reports as the total. The diagram draws a cut where the second gets a value, and adds up
+//!   the records.
+//! - `lease`: the lock and the clients that hold its lease, as in `L | G1, G2`. Each client gets one colour,
+//!   and the lease's expiry is labelled.
+//! - `remarks`: `quorums` labels the replies that formed a quorum, and `merges` the vectors that the latest
+//!   arrival merged.
+//! - `label first`: the labels of routine messages and local events, such as `ack`, of which only the first
+//!   in view is labelled.
+//! - `reading`: a name and an event, as in `t1 = send "Request"`. The latest such event is labelled with its
+//!   node's clock, in milliseconds. The first `reading` line begins a round, and only the latest round is
+//!   labelled.
+//! - `scenarios open in: picture` opens the scenarios in the protocol's `picture` instead of its diagram.
 
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::{NodeCard, Trace, Widget, Word};

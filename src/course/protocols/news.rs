@@ -1,6 +1,34 @@
 //! The sentences that report what a protocol has done, such as "Lyra is the new leader."
 //!
-//! Unlike a scenario's captions, they apply to any run, so each one states the conditions that make it true.
+//! Unlike a scenario's captions, they apply to any run, so each one states the conditions that make it true:
+//!
+//! ```text
+//! news: last decide "leads"; count decide "leads" > 1 | {node} now leads term {n}.
+//! ```
+//!
+//! - `news`: an event, optional conditions and a sentence, which is shown if every property holds. The
+//!   healthy run needs one, and so does each scenario in which every property holds.
+//! - `headline`: the same with a clause, which replaces the detail of the preceding property when that one is
+//!   violated or blocked. Its event can be `violation`. Each violation that a user can bring about needs one
+//!   that names its cause. It is optional for a blocked property.
+//! - `saved`: the same with a sentence, which begins the headline when the preceding property's violation is
+//!   harmless. Playback stops at its event. If none applies, a `headline` line names the cause.
+//! - `value`: a placeholder and its measure, as in `offset = memory Client.offset`.
+//!
+//! A line applies if its event has occurred, its conditions hold, and each placeholder has a value. Of
+//! several, the Lab takes the one whose event follows the most user actions, and then the first. The text
+//! must be true in every run to which it applies. The diagram keeps the event in view, so choose the one that
+//! the text is about.
+//!
+//! A condition is a lesson's fact, `DIAL = value`, or one of these:
+//!
+//! - `EVENT upon INPUT`: the event occurred while its node was handling such an input.
+//! - `nothing overruled`: no struck safeguard has changed the run.
+//! - `observed NAME`: an observation from the `TABLE` of a `checks.rs`, which can supply further
+//!   placeholders.
+//!
+//! `{node}` and `{n}` are the event's node and number, and `{names}` and `{detail}` are the property's.
+//! `{stopped}` says which of its nodes have crashed or are paused.
 
 use std::cmp::Reverse;
 

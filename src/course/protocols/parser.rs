@@ -1,4 +1,69 @@
-//! Parses one entry of the protocol file. The lesson parser reads the keys that it shares with a `run` block.
+//! Parses one entry in the format of `protocol.txt`. `docs/development/protocol.md` has a complete example.
+//!
+//! The first line is `[ID]`. It repeats the folder's name, which names the protocol in addresses and on the
+//! command line. Each further line is `key: value`, or a comment that begins with `#`.
+//!
+//! # Required keys
+//!
+//! - `title`, `summary`: the standard name, and one sentence for the gallery's card.
+//! - `lesson`: the ID of the built-in lesson that explains the protocol. Each links to the other.
+//! - `scene`: the simulation to run.
+//! - `until`: the earliest end of a run. Choose the time of the script's last command.
+//! - `deadline`: the time allowed for a pending property, from the start or from the user's last action.
+//! - `property: CHECK | name | sentence`: at most three. A claim of the scene can take the place of a check,
+//!   and needs a fourth field: a clause that describes its failure.
+//!
+//! A built-in protocol also needs `role`, `band`, `news`, `headline` and `scenario` lines. Other modules
+//! describe these keys and further ones:
+//!
+//! - `lanes.rs`: `role`, `band` and the other annotations of the lanes.
+//! - `news.rs`: `news`, `headline`, `saved` and `value`.
+//! - `scenarios.rs`: `scenario`, `do`, `step`, `row` and `expect`.
+//! - `composing.rs`: the keys that fill a node's menu.
+//! - `aim.rs`: the keys that guide faults and the search.
+//!
+//! # The run
+//!
+//! The lesson parser reads the keys of a `run` block, such as `set`, `picture`, `without` and `along`.
+//!
+//! - `set` gives the healthy start. Commands must still work after the run, so set `protocol.length` to at
+//!   least 60 s.
+//! - `set: protocol.recovery = on` enables the timeouts and recovery that a lesson's simulation omits, if it
+//!   reads `Dials::has_recovery`. Name that omission in `RunSpec::title_with_omission`.
+//! - `spotlight: write "record"` keeps these disk writes or local events in view.
+//! - `without: repeated borrow` hides the retries of a message that has already arrived, unless they have a
+//!   visible effect.
+//! - In a picture's `stores` and `seats`, `M4?` names a node that only some settings add.
+//!
+//! # Keys that describe the preceding property
+//!
+//! - `needs`: the labels of the messages on which it depends. If several messages are lost or damaged, the
+//!   Lab prefers to name one of these.
+//! - `note`: a sentence for the caption when a network fault or an action on a message makes it fail. Further
+//!   fields are conditions, such as `DIAL = value`, that restrict the note.
+//! - `harmless if`: another property. While that one holds, a violation is harmless. Further fields are
+//!   conditions that name the settings which enable the defence. Repeat the line for other settings.
+//!
+//! # Other keys
+//!
+//! - `watch`: the minimum time for which a run continues after a crash, restart, pause, partition or heal.
+//! - `watch pause`: a longer `watch` for a pause.
+//! - `background`: the labels of periodic messages. A run ends once no property is pending and no other
+//!   message is in flight.
+//! - `label once`: the labels of local events, such as `stored`, that are printed only for the first of a
+//!   series on a lane.
+//! - `setting: DIAL | title | value = label | value = label`: a setting and the choices to offer. At most
+//!   four.
+//! - `locked in tasks`: a setting that no task unlocks, because released task links predate it.
+//! - `lesson dials`: the simulation's dials that *Setup* omits, because they script the lesson's failure or
+//!   have no effect in the protocol.
+//! - `more cards`: a setting that adds nodes or rows, and the `cards` of those nodes, as in
+//!   `raft.nodes = 5 | S4 term, log`.
+//! - `command`: the label and action of a command that tasks offer, as in `Publish | publish at Vega`. In
+//!   `write NEXT at A`, `NEXT` is a new value each time. `label | pause A | label to resume` pauses a node.
+//! - `endless`, without a value: the nodes never run out of work, so a fault's cost omits the number of
+//!   messages.
+//! - `cluster screen`, without a value: the properties link to `#cluster`.
 
 use std::sync::Arc;
 

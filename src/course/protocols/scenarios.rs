@@ -1,4 +1,16 @@
 //! Prepared runs of a protocol, such as its classic failure, with captions for their key events.
+//!
+//! Two or three scenarios end each `protocol.txt`. They have these keys:
+//!
+//! - `scenario: ID | name` begins a scenario. The ID is for addresses.
+//! - `do`: settings and actions to add to the healthy start, written as in `set`. `after EVENT then ACTION`
+//!   acts directly after that event, and `duplicate SEND` duplicates a message.
+//! - `step: EVENT | label | caption`: a key event. The caption says why the node acts as it does, in at
+//!   most two sentences and 150 characters. List three to six in order, each from a different turn.
+//! - `row`: the node and the card row that the preceding caption is about, as in `B timeout`. Small cards
+//!   keep this row.
+//! - `expect: PROPERTY violated` or `expect: PROPERTY blocked`: a verdict at the end. All other properties
+//!   must hold.
 
 use std::sync::OnceLock;
 

@@ -1,4 +1,69 @@
-//! Reads a rules file.
+//! Reads a protocol's `rules.txt`, which holds the pseudocode that the rule panel shows.
+//!
+//! ```text
+//! role: Acceptor | Vega, Lyra, Orion
+//! state: promised = disk.promised
+//!
+//! definitions:
+//!   promised: on disk, and at first 0
+//!
+//! on Prepare(n) from p:  [prepare]
+//!   if n ≥ promised: promise(n)  [promise]
+//!   else: reply Nack(promised)  [nack]
+//! says promise: {node} promises ballot {n}, because its disk holds no higher promise.
+//! says nack: {node} refuses ballot {n}, because it has promised {promised}.
+//! choice promise: Promises
+//! choice nack: Refuses
+//! says promise if n = promised: {node} repeats its promise for ballot {n}.
+//!
+//! procedure promise(n):
+//!   promised ← n; save promised; reply Promise(n)
+//! ```
+//!
+//! # Pseudocode
+//!
+//! A *handler* begins with `on`, and has at most eight lines, indented by two spaces for each level. Each
+//! `on`, `if`, `elif` and `else` ends with two spaces and an ID. Any other line runs whenever it is reached,
+//! and needs an ID only if a key below refers to it. A handler ends early at a line that ends in `return`,
+//! as in `ignore; return`.
+//!
+//! A *procedure* has the same form, without an ID of its own. A call must be the last statement of its line.
+//! The procedure's lines count as the caller's, so the program records only their branches.
+//!
+//! `definitions` are lines of the form `NAME, NAME: MEANING`, which *All rules* shows. Define initial
+//! values, what is on disk, and every name that a test uses.
+//!
+//! A test consists of flags (`voted`, `not voted`) and comparisons, joined by `and` and `or`. The operators
+//! are `=`, `≠`, `<`, `≤`, `>`, `≥`, `∈` and `∉`. An operand is a recorded name, a number, a sum of two of
+//! these, or a word such as `none`.
+//!
+//! # Keys of a role
+//!
+//! - `role: NAME | NODES` begins the rules of the nodes with these IDs.
+//! - `state: NAME = PATH` is a variable to show before and after a step. `PATH` is a field of the program's
+//!   state. It ends in `?` for a list that is omitted while empty, and `?KEY` is a key that a map may lack.
+//!   `MAP.*.PATH` pairs each node of a map with a field of its entry. Add `as node`, `as nodes`, `as count`,
+//!   `as tuple`, `as keys` (of a map) or `as variant` (of an enum), or two words for a flag, as in
+//!   `as commit/abort`. A final `if set` hides a flag while it is false.
+//! - `state: NAME = card ROW` reads a row of the node's card instead. `card ROW of peers` pairs each other
+//!   node with its cell of a vector.
+//!
+//! # Keys of the handler above
+//!
+//! - `shows: NAME, NAME` limits the handler to these variables. Four fit in the panel.
+//! - `title: TEXT` is its heading. The default is "NODE receives MESSAGE". It must not reveal the branch.
+//! - `says ID: TEXT` says what the node does, and why. The panel uses the lowest line taken that has a
+//!   sentence. Sentences and titles can use recorded names, `{node}` and `{from}`.
+//! - `choice ID: TEXT` offers the branch in *Predict*. A call must take at most one such branch.
+//! - `given: NAME, NAME` lists further variables or recorded values that *Predict* shows, because they
+//!   decide the branch. Record them on entry.
+//! - `only ID: DIAL = A | B` offers the choice only with these settings.
+//! - `test ID: TEST` is the test to evaluate, if the pseudocode states it in words.
+//! - `line ID if CASE: TEXT` replaces the line in a special case, such as a deliberate bug. `says`, `choice`
+//!   and `test` take a case too. `CASE` joins tests and settings (`DIAL = A | B`) with `and`, and the first
+//!   that applies is used. Write these below the line's other keys. `elif never:` is a test that a bug
+//!   omits.
+//! - `safeguard` and `would` declare a rule that can be struck out, as `safeguard.rs` describes.
 
 use super::{Condition, Handler, Line, LineKind, Role, Rules, StateField, procedures, safeguard};
 

@@ -1,4 +1,22 @@
 //! The reviewed run of each safeguard, which shows what goes wrong without it.
+//!
+//! A protocol's `safeguards.txt` has an entry for each safeguard, under its ID:
+//!
+//! ```text
+//! [own-release]
+//! why: A release can arrive late or twice. Unless the lock service checks its token, it ends a newer lease.
+//! do: delay send "release" at G1 by 3 s
+//! ```
+//!
+//! - `why`: why the rule exists, in at most 150 characters. It stays on screen during the run.
+//! - `do`: settings and actions, as in a scenario. The strike and its companions are added.
+//! - `stop`: the event at which the rule would have acted, written as in a `step`. Its caption is its step's
+//!   sentence.
+//! - `step`, `row`: key events as in a scenario, which replace that stop. Use them for a run with several
+//!   stages.
+//!
+//! Only `why` is required. By default, the run stops at an overruling that leads to the failure, and then at
+//! the violation.
 
 use std::sync::Arc;
 

@@ -1,4 +1,46 @@
 //! The rules that a user can strike out: their declarations, and the settings that strike and restore them.
+//!
+//! # Declaring a safeguard
+//!
+//! In `rules.txt`, these lines go below the handler or procedure that has the words:
+//!
+//! ```text
+//! safeguard own-release: if token ≠ currentToken: ignore | lease-one-holder | Ignore an old release
+//! would own-release: {node} obeys this release. With the rule intact, it would have ignored it, because …
+//! ```
+//!
+//! - `safeguard ID: WORDS | PROPERTY | TITLE` declares the safeguard, and marks its words in each line of the
+//!   handler that has them. The title states the rule as a command, in at most 36 characters. *What if…*
+//!   keeps the order of these lines.
+//! - `safeguard ID: WORDS` marks further words, here or in another handler.
+//! - `would ID: TEXT` is the whole sentence of a step that reaches a marked line and overrules the safeguard.
+//!   Say what the node does, and what it would have done. Handlers without such a line use the first one.
+//!
+//! A declaration can have further fields:
+//!
+//! - `with DIAL = VALUE`: a companion setting, which striking sets too, unless the user has chosen its value.
+//!   There may be several.
+//! - `by DIAL = A or B instead of C`: an existing setting strikes the rule, so it has no dial and no call in
+//!   the program. Striking chooses `A`, and restoring `C`. If the setting holds another rule too, write
+//!   `A or B instead of C or D`, which pairs `A` with `C` and `B` with `D`. The words are only crossed out,
+//!   so the pseudocode must already be true of that setting.
+//! - `by quorum sizes`: the same for a combination of dials from the `TABLE` of a `checks.rs`. This one is
+//!   the quorum store's R and W, which strike the rule whenever R + W ≤ N. Striking and restoring choose the
+//!   nearest sizes.
+//!
+//! # The struck line
+//!
+//! `save «holder and »currentToken` strikes only the words between the marks, and `«askedAt => clock» + 10 s`
+//! also replaces them. The line that remains is what the panel evaluates and the sweep checks:
+//!
+//! - A branch whose whole test is struck is never taken. If a part of a test remains, it is evaluated alone.
+//!   A test in words then needs `test ID if without.ID = on: …`.
+//! - A struck statement or call does not run. A restart may lose each variable that the struck words of a
+//!   line with `save` name.
+//! - Any other sentence that the strike makes false needs a case, as in
+//!   `says start if without.save-fence = on: …`. `line` and `only` accept the dial too.
+//! - So does a choice, as in `choice held if without.expire = on: …`. Branches with the same text are offered
+//!   as one.
 
 use lightcone_engine::sim::Word;
 use lightcone_words::{say, translate};

@@ -1,4 +1,24 @@
 //! The built-in tasks, from the `task.txt` in the protocols' folders. They are outside the module.
+//!
+//! Each task has its texts, beginning with `goal`, and then its ID and the lines of its `run` block:
+//!
+//! ```text
+//! goal: Get Oslo chosen
+//! text: Let an acceptor accept Rome in ballot 1, and yet make Bo learn Oslo.
+//! hint: Which acceptor's promise arrives last?
+//! why: Rome was accepted, but not by a majority, so Bo's quorum could miss it.
+//! missed not-learned: Bo never learns Oslo in this run.
+//!
+//! [task-paxos-oslo]
+//! protocol: paxos
+//! shows: paxos-agreement holds
+//! shows: count "learns Oslo" at Bo >= 1
+//! faults: at most 2 of lose
+//! ```
+//!
+//! The ID must begin with `task-`, the protocol's ID and a hyphen. Write one `missed NAME` line for each
+//! `shows` line after the first, in the same order. For translators, the texts are named after the protocol,
+//! so each further task needs a name of its own, such as `key: paxos-forgotten-value`.
 
 use lightcone_course::protocols::{self, catalogue};
 use lightcone_words::{entries, say, translate};
