@@ -34,7 +34,7 @@
   const build = document.querySelector("meta[name=lightcone-build]")?.getAttribute("content");
 
   /** The names that cards give to the split points, the judge module and other files. @type {Record<string, string>} */
-  const NAMES = { play: "the playground", draw: "Draw", step: "the puzzles", lab: "the Lab", panels: "this view", lessons: "the lessons", extras: "this part of Lightcone", judge: "the interpreter", page: "this page" };
+  const NAMES = { play: "the playground", draw: "Draw", step: "the puzzles", lab: "the Lab", panels: "this view", language: "the language", lessons: "the lessons", extras: "this part of Lightcone", judge: "the interpreter", page: "this page" };
   /** The split point that an address needs first, by its first segment. Any other needs the lessons. */
   const POINTS = new Map([["play", "play"], ["draw", "draw"], ["figure", "draw"], ["step", "step"], ["home", "lab"], ["lab", "lab"]]);
   /**

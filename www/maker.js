@@ -4,13 +4,14 @@
 // | In or near the element | Means |
 // |---|---|
 // | `data-words` | UI strings, as lines of `name: text` |
-// | `data-list` | the course as a `course.txt` of title, module marker, parts, ids and notes. After a change the element sends the event `listed` |
+// | `data-list` | the course as a `course.txt` of title, module marker, parts, ids, notes and texts. After a change the element sends the event `listed` |
 // | `data-module` | JSON: for each edition of the module, its parts as rows of id, title, `extras` and the lessons' ids |
 // | the event `replaced` | the page has changed `data-list` to another version of the draft |
 // | the events `replace-course`, `clear-course`, `keep-only-lessons` | the element is about to discard the teacher's work, unless the page cancels the event |
 // | a child `data` | a custom lesson: `value` is the id, and the content is the lesson's source |
 // | `input[data-term]` in its parent | a lesson's checkbox: `value` is the id, and `data-term` the name |
 // | `data-note` of a checkbox's row | the note that a Lab task had when it left the draft |
+// | `data-text` of a checkbox's row | the packed algorithm of a Lab task |
 // | `button[data-course]` in its parent | a preset course in the `data-list` format; a click makes it the draft |
 // | a `select` in a checkbox's row | a puzzle's level: each option has a lesson id and `data-minutes` |
 
@@ -25,6 +26,7 @@
   const TITLE = "title: ";
   const MODULE = "module: ";
   const NOTE = "note: ";
+  const TEXT = "text: ";
   /** The length of the end of a task's id that names its note in a link. See `src/app/logic/address/task_link/note.rs`. */
   const CHECKSUM = 6;
   const ENDINGS = { html: ".html", scorm: "-scorm.zip", zip: "-site.zip" };
@@ -49,9 +51,6 @@
 
   /** @param {string} line */
   const isPart = (line) => line.startsWith("[");
-
-  /** @param {string} line */
-  const isNote = (line) => line.startsWith(NOTE);
 
   /**
    * Strips the variant suffix from a problem set's id. Other ids are unchanged. See `src/app/logic/hand_in/grading/problem_set_copies.rs`.
@@ -124,6 +123,8 @@
     #lines = [];
     /** The teacher's sentences, by task id. @type {Map<string, string>} */
     #notes = new Map();
+    /** The packed algorithms, by task id. See `src/app/logic/address/task_link/texts.rs`. @type {Map<string, string>} */
+    #texts = new Map();
     /** The edition in the course's module marker. */
     #edition = "";
     /** The parts of the module that the course includes. Empty if it has no marker. @type {ModulePart[]} */
@@ -195,8 +196,18 @@
       const parts = JSON.parse(this.dataset.module ?? "[]")[Number(edition) - 1] ?? [];
       this.#edition = edition;
       this.#parts = parts.filter(([id]) => ids.includes(id)).map(([id, name, extras, ...lessons]) => ({ id, heading: `[${name}]`, extras, lessons }));
-      lines.forEach((line, place) => (isNote(line) ? this.#notes.set(lines[place - 1], line.slice(NOTE.length)) : this.#notes.set(line, "")));
-      [this.#lines, this.#title.value] = [lines.filter((line) => !isNote(line)), title.slice(TITLE.length)];
+      [this.#lines, this.#title.value] = [[], title.slice(TITLE.length)];
+      for (const line of lines) {
+        const above = this.#lines.at(-1) ?? "";
+        if (line.startsWith(NOTE)) {
+          this.#notes.set(above, line.slice(NOTE.length));
+        } else if (line.startsWith(TEXT)) {
+          this.#texts.set(above, line.slice(TEXT.length));
+        } else {
+          this.#lines.push(line);
+          this.#notes.set(line, "");
+        }
+      }
       this.#arrange();
     }
 
@@ -255,13 +266,18 @@
     /** @param {string} title */
     #list(title) {
       const marker = this.#parts.length > 0 ? [MODULE + this.#marker().join(" ")] : [];
-      const lines = this.#lines.flatMap((line) => (this.#note(line) ? [line, NOTE + this.#note(line)] : [line]));
+      const lines = this.#lines.flatMap((line) => [line, NOTE + this.#note(line), TEXT + this.#text(line)]).filter((line) => line !== NOTE && line !== TEXT);
       return [TITLE + title, ...marker, ...lines, ""].join("\n");
     }
 
     /** @param {string} id */
     #note(id) {
       return this.#notes.get(id) ?? this.#box(id)?.closest("li")?.dataset.note ?? "";
+    }
+
+    /** @param {string} id */
+    #text(id) {
+      return this.#box(id)?.closest("li")?.dataset.text || (this.#texts.get(id) ?? "");
     }
 
     /** Returns the list as a file. It names a replacement by its file, so that a site keeps its progress apart. */
@@ -414,7 +430,8 @@
       for (const id of this.#ids()) if (this.#note(id)) pairs.push([`note-${id.slice(-CHECKSUM)}`, this.#note(id)]);
       const language = new URLSearchParams(location.search).get("lang");
       if (language) pairs.push(["lang", language]);
-      const href = `${location.origin}${location.pathname}?${String(new URLSearchParams(pairs)).replaceAll("%2C", ",")}#course`;
+      const texts = [...new Set(this.#ids().map((id) => this.#text(id)))].filter(Boolean).map((text) => `/text=${text}`);
+      const href = `${location.origin}${location.pathname}?${String(new URLSearchParams(pairs)).replaceAll("%2C", ",")}#course${texts.join("")}`;
       const field = el("input", { value: href, readOnly: true, ariaLabel: this.#say("link"), onfocus: () => field.select() });
       const open = el("a", { href, target: "_blank" }, this.#say("link-open"));
       const note = el("p", {}, /^(localhost|127\.|\[::1\])/.test(location.hostname) ? this.#say("link-local") : "");

@@ -1,7 +1,7 @@
 //! The middle floor: the code that changes the state, reads and writes its stored forms, and answers questions
 //! about it.
 //!
-//! It never imports the presentation. The few results that it needs from there come through `presenter`.
+//! It never imports the presentation.
 
 pub(crate) mod address;
 pub(crate) mod comparing;
@@ -9,7 +9,6 @@ pub mod hand_in;
 pub(crate) mod imported_log;
 pub(crate) mod lab;
 pub(crate) mod lesson;
-pub(crate) mod presenter;
 pub(crate) mod queries;
 pub(crate) mod sandbox;
 pub(crate) mod screens;

@@ -155,8 +155,26 @@ fn in_one_sentence(error: &clap::Error, first: Option<&OsString>) -> String {
     // clap's tip to escape an unknown option with `--` would only turn it into an unknown name.
     let tips = text.lines().filter_map(|line| line.trim().strip_prefix("tip: "));
     let tips = tips.filter(|tip| !tip.starts_with("to pass ")).map(str::to_owned);
-    let parts = [what.to_owned()].into_iter().chain(commands_with_option(&cli, error)).chain(tips);
-    Vec::from_iter(parts.chain([help])).join("; ")
+    let advice = match own_word(&cli, error, first) {
+        Some(word) => vec![format!("write {word}")],
+        None => commands_with_option(&cli, error).into_iter().chain(tips).collect(),
+    };
+    [vec![what.to_owned()], advice, vec![help]].concat().join("; ")
+}
+
+/// Returns the command or the option of the command `first` that stands for the manual's word which `error` rejects.
+fn own_word(cli: &clap::Command, error: &clap::Error, first: Option<&OsString>) -> Option<&'static str> {
+    const WORDS: [(&str, &[&str]); 5] = [
+        ("claims", &["properties"]),
+        ("--dial", &["--set", "--setting", "--settings", "--strike", "--without"]),
+        ("--turns", &["--step", "--steps"]),
+        ("--assume", &["--switch", "--assumption", "--fault", "--fallacy"]),
+        ("--property", &["--claim"]),
+    ];
+    let wrong = error.get(ContextKind::InvalidArg).or(error.get(ContextKind::InvalidSubcommand))?.to_string();
+    let (word, _) = WORDS.iter().find(|(_, guesses)| guesses.contains(&wrong.as_str()))?;
+    let Some(long) = word.strip_prefix("--") else { return Some(word) };
+    cli.find_subcommand(first?)?.get_arguments().any(|it| it.get_long() == Some(long)).then_some(word)
 }
 
 /// Names the commands that accept the option which `error` rejects as unknown, if there are any.

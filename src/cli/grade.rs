@@ -113,6 +113,7 @@ fn warn_of_partial_modules(book: &Gradebook, err: &mut dyn Write) {
 /// `folder` as `serve --lessons` would read it. The default is the built-in course.
 fn course(folder: Option<&Path>, err: &mut dyn Write) -> Result<(GradedCourse, Vec<PathBuf>), CliError> {
     let (mut ids, mut own, mut title, mut module) = (Vec::new(), Vec::new(), String::new(), None);
+    let mut texts = Vec::new();
     if let Some(folder) = folder {
         let list = folder.join(List::FILE);
         own = if list.is_file() {
@@ -134,6 +135,7 @@ fn course(folder: Option<&Path>, err: &mut dyn Write) -> Result<(GradedCourse, V
                 );
             }
             ids.extend(parsed.entries.iter().map(|entry| entry.id));
+            texts = parsed.texts();
             if !ids.is_empty() {
                 (title, module) = (parsed.title, parsed.module);
             }
@@ -152,7 +154,7 @@ fn course(folder: Option<&Path>, err: &mut dyn Write) -> Result<(GradedCourse, V
     }
     let mut seen = std::collections::BTreeSet::new();
     ids.retain(|id| seen.insert(*id));
-    Ok((GradedCourse { title, lessons: ids, module, is_built_in }, own))
+    Ok((GradedCourse { title, lessons: ids, module, is_built_in, texts }, own))
 }
 
 /// Returns the Markdown of a built-in lesson, including lessons generated from other lessons.

@@ -153,7 +153,7 @@ pub(crate) fn of_list(path: &Path) -> Result<(Report, Vec<PathBuf>), CliError> {
     let folder = lessons_of(path.parent().filter(|it| *it != Path::new("")).unwrap_or(Path::new(".")));
     let (mut report, mut files, there) =
         (Report::new(&path.display().to_string()), Vec::new(), files_in(&folder)?);
-    order_warning(&list).into_iter().chain(list.problems).for_each(|problem| report.add(problem));
+    list_problems(&list).into_iter().for_each(|problem| report.add(problem));
     if list.entries.is_empty() && content.lines().any(|line| line.trim_start().starts_with('[')) {
         report.add(Problem::warning(
             0,
@@ -195,8 +195,18 @@ pub(crate) fn of_list(path: &Path) -> Result<(Report, Vec<PathBuf>), CliError> {
     Ok((report, files))
 }
 
+/// Returns the problems of `list` that do not depend on any lesson file.
+pub(crate) fn list_problems(list: &List) -> Vec<Problem> {
+    let (mut all, texts) = (Vec::from_iter(order_warning(list)), list.texts());
+    all.extend(list.problems.iter().cloned());
+    for entry in list.entries.iter().filter(|it| task_link::needs_text(it.id)) {
+        all.extend(task_link::text(entry.id, &texts).err().map(|why| Problem::error(entry.line, why)));
+    }
+    all
+}
+
 /// Returns a warning if a list with a module marker orders its lessons differently from the page.
-pub(crate) fn order_warning(list: &List) -> Option<Problem> {
+fn order_warning(list: &List) -> Option<Problem> {
     let parts = assigned(list.module?, &|id| list.entries.iter().any(|entry| entry.id == id));
     let lessons = parts.iter().flat_map(PathPart::lessons);
     let (wanted, entry) = lessons.zip(&list.entries).find(|(id, entry)| *id != entry.id)?;

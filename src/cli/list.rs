@@ -7,9 +7,10 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use lightcone_course::lesson::{Listing, Name};
+use lightcone_course::protocols::rules::Safeguard;
 use lightcone_course::protocols::{self, Heading};
 use lightcone_course::scenes::sandbox::{self, node_count};
-use lightcone_course::scenes::{self, Claim, RunSpec, Scene, Scope, protocol_dials};
+use lightcone_course::scenes::{self, Claim, RunSpec, Scene, Scope, protocol_dials, struck};
 use lightcone_engine::clocks;
 use lightcone_engine::sim::{Dial, FaultEntry, FaultKind};
 use lightcone_faults as faults;
@@ -33,12 +34,14 @@ pub(crate) fn print(json: bool, out: &mut dyn Write) -> Result<Status, CliError>
 
 /// Prints the nodes, events, dials and other names that a lesson can refer to in a scene or in a protocol's run.
 pub(crate) fn print_names(scene: &str, json: bool, out: &mut dyn Write) -> Result<Status, CliError> {
+    let mut safeguards = Vec::new();
     let run = match crate::protocols::find(Some(scene))? {
         Some(protocol) => {
             if let Some(text) = protocol.run.spec.algorithm() {
                 algorithm::print(&protocol, text, json, out)?;
                 return Ok(Status::Done);
             }
+            safeguards.extend(protocol.safeguards().iter().map(safeguard_name));
             protocol.run.spec.clone()
         }
         None => names::scene_run(scene)?,
@@ -50,6 +53,7 @@ pub(crate) fn print_names(scene: &str, json: bool, out: &mut dyn Write) -> Resul
         ("labels", "Labels of states, and of events under other settings", labels),
         ("cards", "Rows of cards, for `cards:`", cards),
         ("dials", "Settings, for `set:`, and their values", dials),
+        ("safeguards", "Safeguards, and the settings that strike them out", safeguards),
         ("assumptions", "Assumptions, for `set:`; `lightcone list` shows their settings", assumptions),
         ("claims", "Properties, for `shows:` and `until:`, with `holds` or `breaks`", claims),
     ];
@@ -76,6 +80,11 @@ pub(crate) fn print_names(scene: &str, json: bool, out: &mut dyn Write) -> Resul
         }
     }
     Ok(Status::Done)
+}
+
+fn safeguard_name(safeguard: &Safeguard) -> Name {
+    let written = safeguard.setting().map_or_else(|| struck::dial_name(&safeguard.id), str::to_owned);
+    Name { written, also: Vec::new(), about: safeguard.title.to_string() }
 }
 
 #[derive(Serialize)]
@@ -263,7 +272,7 @@ fn dial_rows(owner: &str, dials: &[Dial]) -> Vec<DialRow> {
 }
 
 fn print_text(protocols: &[ProtocolRow], out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "Protocols, for run and sweep")?;
+    writeln!(out, "Protocols, for run, sweep and search")?;
     for ProtocolRow { id, title, effect, dials, .. } in protocols {
         writeln!(out, "  {id:<18} {title}: {effect}")?;
         print_dials(dials, out)?;

@@ -178,10 +178,7 @@ fn course(folder: &Path, site: &Files) -> Result<(Course, usize, Vec<Report>), C
     }
     let (mut of_list, mut reports, mut lessons) =
         (Report::new(&path.display().to_string()), Vec::new(), Vec::new());
-    lint::order_warning(&list)
-        .into_iter()
-        .chain(list.problems.drain(..))
-        .for_each(|problem| of_list.add(problem));
+    lint::list_problems(&list).into_iter().for_each(|problem| of_list.add(problem));
     for entry in &list.entries {
         let files = Vec::from_iter(own.iter().filter(|file| id(file) == entry.id));
         let in_site = |name: &str| site.0.get(&format!("lessons/{name}"));

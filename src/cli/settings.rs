@@ -24,8 +24,8 @@ pub(crate) struct SettingArgs {
     /// Start from a fault preset, such as github-2012; --assume and --dial override its settings
     #[arg(long, value_name = "ID")]
     preset: Option<String>,
-    /// Turn an assumption on or off, such as reliable=false; turning an assumption off injects its fault
-    #[arg(long, value_name = "ID=true|false")]
+    /// Turn an assumption on or off, such as reliable=off or reliable=false; turning an assumption off injects its fault
+    #[arg(long, value_name = "ID=on|off")]
     assume: Vec<String>,
     /// Change a setting (dial) of a simulation or a fault, such as reliable.loss=7% or latency.jitter=40ms;
     /// without a unit, a duration is in nanoseconds, and a probability is in millionths and must be 0 or
@@ -108,9 +108,13 @@ impl SettingArgs {
         let unused = self.fault_dials().filter(|(fault, _)| !enabled.contains(*fault)).map(|(fault, name)| {
             format!("--dial {name} has no effect while the assumption {fault} is on; use --assume {fault}=false")
         });
-        let held = self.assume.iter().filter_map(|text| text.strip_suffix("=true"));
-        let overruled = held.filter(|fault| enabled.contains(*fault)).map(|fault| {
-            format!("--assume {fault}=true is overridden, because this simulation or search injects the fault itself")
+        let held = self
+            .assume
+            .iter()
+            .filter_map(|it| it.split_once('='))
+            .filter(|it| ["on", "true"].contains(&it.1));
+        let overruled = held.filter(|(fault, _)| enabled.contains(*fault)).map(|(fault, value)| {
+            format!("--assume {fault}={value} is overridden, because this simulation or search injects the fault itself")
         });
         unused.chain(overruled).collect()
     }

@@ -124,17 +124,17 @@ fn preset_settings(id: &str) -> Result<Settings, CliError> {
 fn assumption(text: &str) -> Result<(&str, bool), CliError> {
     let refused = |why: &str| {
         Err(CliError::Refused(format!(
-            "--assume: {text:?} {why}; write ID=true or ID=false, such as reliable=false (turning an \
+            "--assume: {text:?} {why}; write ID=on or ID=off, such as reliable=off (turning an \
              assumption off injects its fault)"
         )))
     };
     match text.split_once('=') {
-        Some((id, "true")) => Ok((id, true)),
-        Some((id, "false")) => Ok((id, false)),
+        Some((id, "on" | "true")) => Ok((id, true)),
+        Some((id, "off" | "false")) => Ok((id, false)),
         Some((name, _)) if name.contains('.') => {
             Err(CliError::Refused(format!("--assume: {name:?} is not an assumption; write --dial {text:?}")))
         }
-        Some(_) => refused("is neither true nor false"),
+        Some(_) => refused("is neither on nor off"),
         None => refused("has no value"),
     }
 }
@@ -225,13 +225,14 @@ mod tests {
     }
 
     #[test]
-    fn assume_option_accepts_only_true_or_false() {
+    fn assume_option_accepts_only_on_and_off_or_true_and_false() {
         assert_eq!(assumption("reliable=false"), Ok(("reliable", false)));
+        assert_eq!(assumption("reliable=off"), Ok(("reliable", false)));
         assert_eq!(assumption("clocks=true"), Ok(("clocks", true)));
         for wrong in ["reliable", "reliable=", "reliable=no", "reliable=true=false", "=", ""] {
             let sentence = refusal(assumption(wrong));
             assert!(
-                sentence.contains(&format!("{wrong:?}")) && sentence.contains("reliable=false"),
+                sentence.contains(&format!("{wrong:?}")) && sentence.contains("reliable=off"),
                 "{sentence}"
             );
         }

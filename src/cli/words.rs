@@ -61,7 +61,7 @@ impl WordsCommand {
         for path in crate::wildcards::expand(&self.lessons) {
             files.extend(files_of(&path)?);
         }
-        files.extend(syllabus::core_path().filter(|_| self.core).filter_map(|topic| built_in(topic.id)));
+        files.extend(syllabus::core_path().filter(|_| self.core).filter_map(|topic| built_in(topic.id, &[])));
         for (name, text) in &files {
             lesson_file::read(name, text).map_err(|bad| CliError::Refused(bad.0))?;
         }
@@ -124,15 +124,15 @@ pub(crate) fn needed<'e>(english: &'e English, files: &[File]) -> Vec<BTreeSet<&
     all
 }
 
-fn built_in(id: &str) -> Option<File> {
-    let text = crate::grade::built_in_text(id).or_else(|| lightcone_app::task_link::text(id).ok())?;
+fn built_in(id: &str, texts: &[String]) -> Option<File> {
+    let text = crate::grade::built_in_text(id).or_else(|| lightcone_app::task_link::text(id, texts).ok())?;
     Some((format!("{id}.md"), text))
 }
 
 fn files_of(path: &Path) -> Result<Vec<File>, CliError> {
     let read = |file: &PathBuf| Ok((file.display().to_string(), text(file)?));
     let name = path.to_string_lossy();
-    let files: Vec<File> = if let Some(file) = built_in(&name).filter(|_| !path.is_file()) {
+    let files: Vec<File> = if let Some(file) = built_in(&name, &[]).filter(|_| !path.is_file()) {
         vec![file]
     } else if path.is_dir() {
         lint::files_in(&lint::lessons_of(path))?.iter().map(read).collect::<Result<_, CliError>>()?
@@ -143,8 +143,9 @@ fn files_of(path: &Path) -> Result<Vec<File>, CliError> {
         }
         let is_own =
             |id: &str| own.iter().any(|it| lightcone_course::lesson::id_of(&it.to_string_lossy()) == id);
-        let listed = List::parse(&text(path)?).entries;
-        let built_in = listed.iter().filter(|it| !is_own(it.id)).filter_map(|it| built_in(it.id));
+        let list = List::parse(&text(path)?);
+        let built_in =
+            list.entries.iter().filter(|it| !is_own(it.id)).filter_map(|it| built_in(it.id, &list.texts()));
         own.iter().map(read).chain(built_in.map(Ok)).collect::<Result<_, CliError>>()?
     } else if path.exists() {
         vec![read(&path.to_owned())?]

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lightcone_engine::base::{EventId, NodeId, TrueTime};
+use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, EventKind, Halt, Monitor, Observed, Order, Script, Spawn, Trace};
 
 use crate::limits::{MAX_BURST, PROPERTY_WORK, RUN_WORK};
@@ -244,9 +244,7 @@ impl Watcher {
 
     fn check_limits(&self, run: &Observed<'_>, node: NodeId) -> Result<(), Error> {
         let algorithm = &*self.0.algorithm;
-        let earlier = run.events.checked_sub(MAX_BURST).map(|index| run.trace.at(EventId(index as u32)));
-        let (message, remedy) = if earlier.is_some_and(|it| run.now().since(it) <= algorithm.header.max_delay)
-        {
+        let (message, remedy) = if is_multiplying(run, algorithm.header.max_delay) {
             ("the messages multiply without end", "handle each message only once, or send fewer")
         } else if run.spent > RUN_WORK {
             ("this run needs too much work", "keep less in the variables, or announce less often")
@@ -292,6 +290,21 @@ impl Watcher {
         }
         Ok(())
     }
+}
+
+/// Returns whether the run has had a burst of events within `max_delay`, other than from a backlog of late messages.
+fn is_multiplying(run: &Observed<'_>, max_delay: Duration) -> bool {
+    let trace = run.trace;
+    let age = |event| run.now().since(trace.at(event));
+    if run.events.checked_sub(MAX_BURST).is_none_or(|index| age(EventId(index as u32)) > max_delay) {
+        return false;
+    }
+    let is_late = |event| {
+        let sent = trace.message(event).and_then(|message| trace.sent(message));
+        sent.is_some_and(|sent| trace.at(event).since(trace.at(sent)) > max_delay)
+    };
+    // The replies to a backlog take a few more hops.
+    !trace.events().rev().take_while(|it| age(*it).0 <= 4 * max_delay.0).any(is_late)
 }
 
 /// Returns the event that best stands for the step that `node` has just taken: its last announcement, or its input.

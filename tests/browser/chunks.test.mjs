@@ -17,7 +17,7 @@ const RUN = ".is-protocol .lab-verdicts li";
 const MAIN = /\/lightcone-\w+\.wasm/;
 const ONLY_LESSONS = /\/chunk-extras-lessons-\w+\.wasm/;
 const ONLY_PANELS = /\/chunk-extras-panels-\w+\.wasm/;
-const ONLY_LAB = /\/chunk-extras-lab-panels-\w+\.wasm/;
+const ONLY_LAB = /\/chunk-extras-lab-language-panels-\w+\.wasm/;
 
 const source = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 

@@ -142,7 +142,7 @@ fn links_keep_their_pinned_runs() {
         let [turns, hash, link] = split(&line);
         let model = open(link);
         assert!(pin::is_on(&model) && !pin::is_current(&model), "{link}");
-        let ComparedRunSource::Scene { seed, settings, tape } = &model.view.beside.rivals[0].of else {
+        let ComparedRunSource::Scene { seed, settings, tape, .. } = &model.view.beside.rivals[0].of else {
             panic!("{link} pins no simulated run");
         };
         let mut pinned = model.spec().anew();

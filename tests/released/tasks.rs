@@ -10,7 +10,7 @@ use crate::fixture::{files_since, lines, lines_since, releases_with, run, split,
 use crate::protocols::{open, settle};
 
 fn lesson(id: &str) -> Lesson {
-    let text = task_link::text(id).unwrap_or_else(|why| panic!("{id}: {why}"));
+    let text = task_link::text(id, &[]).unwrap_or_else(|why| panic!("{id}: {why}"));
     lesson_file::read(&format!("{id}.md"), &text).unwrap_or_else(|bad| panic!("{id}: {bad}"))
 }
 

@@ -5,6 +5,7 @@ mod lab;
 mod language;
 mod memory;
 mod search;
+mod tasks;
 mod terminal;
 
 use std::sync::Arc;

@@ -62,7 +62,8 @@ fn diagram_elements_are_hidden_until_the_narration_introduces_them() {
 fn narration_text_shows_the_values_reached_at_the_end_of_the_animation() {
     let mut model = opened(0, true);
     send(&mut model, BeatMsg::Go(3));
-    let sentence = beats::view(&model).expect("a beat").sentence;
+    assert!(model.is_moving());
+    let sentence = screen::beat_sentence(&model).expect("a beat");
     assert_eq!(sentence.html, "<b>Vega</b> answers <mark>done 1</mark>. That makes 1 burn.");
     wait(&mut model);
     assert_eq!(sentence.tones, [staged(&model, SIZE).picture.arrows[1].tone]);
@@ -207,7 +208,7 @@ fn narration_uses_the_same_node_colours_as_the_diagram() {
     model.dispatch(Msg::Guide(LessonMsg::Show(true)));
     send(&mut model, BeatMsg::Enable);
     model.begin_lesson(lesson, None);
-    let tones = beats::view(&model).expect("a beat").sentence.tones;
+    let tones = screen::beat_sentence(&model).expect("a beat").tones;
     assert_eq!(tones, [1, 2].map(lightcone_diagram::Tone::conversation));
 }
 

@@ -99,11 +99,11 @@ fn doc_example_checker_detects_a_wrong_exit_status_or_output() {
     let run = |block: &str| examples(&format!("```console\n{block}\n```"))[0].run(&folder).is_ok();
     assert!(
         run("$ lightcone run nowhere  # status 2")
-            && run("$ lightcone list\nProtocols, for run and sweep\n…")
+            && run("$ lightcone list\nProtocols, for run, sweep and search\n…")
     );
     assert!(!run("$ lightcone run nowhere") && !run("$ lightcone list  # status 1"));
     assert!(
-        !run("$ lightcone list\nProtocols, for run and sweep")
+        !run("$ lightcone list\nProtocols, for run, sweep and search")
             && !run("$ lightcone list\n…\nClocks\n…\nSimulations\n…")
     );
     fs::remove_dir_all(folder).expect("the folder can be removed");

@@ -9,7 +9,7 @@ mod exports;
 mod first_answers;
 mod former_defaults;
 mod import_file;
-mod lone_tasks;
+pub(crate) mod lone_tasks;
 mod predictions;
 pub mod problems;
 mod protocol_tasks;

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use lightcone_app::split_points::{extras, lab, lessons as load_lessons, panels, play, step};
+use lightcone_app::split_points::{extras, lab, language, lessons as load_lessons, panels, play, step};
 use lightcone_course::protocols::rules;
 use lightcone_course::scenes::{loaded, sandbox};
 use lightcone_engine::base::late::{Missing, as_if_split};
@@ -22,8 +22,9 @@ fn every_late_constant_is_registered_by_a_split_point() {
         }
     }
     defined.sort();
-    let registered =
-        as_if_split(|| [play, step, lab, panels, load_lessons, extras].iter().for_each(|load| load()));
+    let registered = as_if_split(|| {
+        [play, step, lab, panels, language, load_lessons, extras].iter().for_each(|load| load())
+    });
     // A name that is defined twice fails too, since one registration would hide the lack of the other.
     assert_eq!(defined, Vec::from_iter(BTreeSet::from_iter(registered)));
 }

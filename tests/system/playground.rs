@@ -50,7 +50,7 @@ mod safeguards;
 mod scenarios;
 mod search;
 mod struck_sentences;
-mod task_links;
+pub(crate) mod task_links;
 mod task_steps;
 mod verdicts;
 mod wording;

@@ -13,7 +13,6 @@ mod lists;
 mod measures;
 mod message;
 mod palette;
-mod presenter;
 mod program;
 mod searches;
 pub(crate) mod submission;
@@ -21,6 +20,7 @@ mod worlds;
 
 use crate::presentation::screen::lesson::{guided, hand, pictured, played};
 
+pub use self::lesson::beat::{Sentence, beat_sentence};
 pub use self::lists::cast;
 pub use crate::logic::lesson::hand_actions::{
     HandButton, acted_on, hand_actions, has_node_buttons, tap_action,

@@ -32,15 +32,19 @@ pub fn lab() {
     picture::loaded::provide();
 }
 
-/// Registers the instruments, the Markdown parser, the protocols' rules, the code that explains a step with them, and
-/// the language of algorithms.
+/// Registers the instruments, the Markdown parser, the protocols' rules, and the code that explains a step with them.
 pub fn panels() {
     sanitize::provide_parser();
     instruments::loaded::provide();
     rules::provide();
+    lab::rules::replay::provide();
+    lab::loaded::provide_explainer();
+}
+
+/// Registers the language of algorithms.
+pub fn language() {
     algorithm::provide();
     protocols::algorithm::provide();
-    lab::loaded::provide_explainer();
 }
 
 /// Registers every scene and instrument, the Markdown parser, and the behaviour of lesson steps.

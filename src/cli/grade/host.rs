@@ -19,6 +19,8 @@ use crate::{CliError, lint};
 struct Terminal<'a> {
     /// The teacher's lesson files.
     own: &'a [PathBuf],
+    /// The packed algorithms of the teacher's tasks.
+    texts: &'a [String],
     waiting: Waiting<'a>,
 }
 
@@ -30,7 +32,7 @@ pub(super) fn grade(
     own: &[PathBuf],
     err: &mut dyn Write,
 ) -> Result<(), CliError> {
-    let mut host = Terminal { own, waiting: Waiting::new(err) };
+    let mut host = Terminal { own, texts: &course.texts, waiting: Waiting::new(err) };
     let result = driver::run_to_end(driver::grade(book, course, scope, &mut host));
     host.waiting.end();
     result.map_err(|stop| match stop {
@@ -52,11 +54,11 @@ impl Host for Terminal<'_> {
     }
 
     async fn lesson(&mut self, id: &str) -> Result<Lesson, String> {
-        lesson(id, self.own)
+        lesson(id, self.own, self.texts)
     }
 
     async fn built_in_challenge(&mut self, id: &str) -> Option<Result<Lesson, String>> {
-        Some(lesson(id, &[]))
+        Some(lesson(id, &[], &[]))
     }
 
     async fn edition(&mut self, file: &str) -> Result<Lesson, String> {
@@ -72,7 +74,7 @@ impl Host for Terminal<'_> {
 }
 
 /// Loads the lesson `id` from the teacher's files in `own`, falling back to the built-in lessons.
-fn lesson(id: &str, own: &[PathBuf]) -> Result<Lesson, String> {
+fn lesson(id: &str, own: &[PathBuf], texts: &[String]) -> Result<Lesson, String> {
     let file = own.iter().find(|file| id_of(&file.to_string_lossy()) == id);
     let (name, text) = match (file, built_in_text(id)) {
         (Some(file), _) => match lint::text(file) {
@@ -81,7 +83,7 @@ fn lesson(id: &str, own: &[PathBuf]) -> Result<Lesson, String> {
             Err(_) => return Err(format!("{} cannot be read", file.display())),
         },
         (None, Some(text)) => (format!("{id}.md"), text),
-        (None, None) if task_link::is_task(id) => (format!("{id}.md"), task_link::text(id)?),
+        (None, None) if task_link::is_task(id) => (format!("{id}.md"), task_link::text(id, texts)?),
         (None, None) => {
             let remedy = lint::generated_advice(id).unwrap_or_else(|| format!("add {id}.md"));
             return Err(format!("--lessons: {} names {id}, which has no file; {remedy}", List::FILE));

@@ -24,6 +24,7 @@ use super::{
     Ending, Figure, KeyOverrides, Lesson, MAX_LENGTH, Problem, ReadFigure, Said, ShownRun, Step, StepIds,
     Task, id_of, ids, setups,
 };
+use crate::protocols::Protocol;
 use crate::scenes::{self, RunSpec, Scene, sandbox};
 
 /// Parses as much of a lesson as possible, and returns it with its errors sorted by line. Invalid lines or
@@ -72,6 +73,8 @@ struct InheritedState {
     /// The lesson's program with all earlier steps' changes applied, as a run with default settings. `None`
     /// until a step defines a program.
     program: Option<RunSpec>,
+    /// The algorithm of the latest `algo` block in a task.
+    algorithm: Option<Arc<Protocol>>,
 }
 
 impl InheritedState {
@@ -231,7 +234,8 @@ impl LessonParser<'_> {
 
     fn steps(&self, mut rest: &[Piece<'_>], lesson: &mut Lesson) {
         let reader = Reader::new(&RunSpec::of(lesson.scene));
-        let mut inherited = InheritedState { reader, ending: None, figure: None, program: None };
+        let mut inherited =
+            InheritedState { reader, ending: None, figure: None, program: None, algorithm: None };
         let mut own_ids = Vec::new();
         let mut flips = Flips { scene: lesson.scene.id, all: Vec::new() };
         while let Some(&(ref event, at)) = rest.first() {

@@ -12,6 +12,7 @@ use lightcone_engine::sim::{Settings, Word};
 use lightcone_pseudocode::Command;
 pub use lightcone_pseudocode::{Algorithm, Error, PropertyKind, limits};
 use lightcone_words::say;
+use sha2::{Digest, Sha256};
 
 use super::composing::{Argument, CommandOffer, Composing, TimerOffer};
 use super::ending::{Ending, Settling};
@@ -77,8 +78,14 @@ pub fn check_scenarios(protocol: &Protocol) -> Result<(), Error> {
 
 /// Returns the protocol of `algorithm`.
 pub fn of(algorithm: Algorithm) -> Arc<Protocol> {
-    let run = RunSpec::of(&algorithm::SCENE).with_algorithm(algorithm);
+    let run = RunSpec::of(&algorithm::SCENE).with_algorithm(algorithm, None);
     of_run(&run).expect("the run has an algorithm")
+}
+
+/// Returns the hash by which a task names a [stored](algorithm::stored) text: the first half of its SHA-256.
+pub fn digest(stored: &str) -> [u8; 16] {
+    let whole = Sha256::digest(stored);
+    std::array::from_fn(|index| whole[index])
 }
 
 fn of_run(run: &RunSpec) -> Option<Arc<Protocol>> {

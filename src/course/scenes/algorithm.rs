@@ -23,6 +23,7 @@ use lightcone_engine::sim::{
     Context, Dial, Incoming, Limits, NodeSpec, Program, Role, Routing, Script, Topology,
 };
 use lightcone_exercises::SourceError;
+use lightcone_pseudocode::limits::MAX_BYTES;
 use lightcone_pseudocode::{Algorithm, StrikeKind, VERSION};
 use lightcone_words::say;
 
@@ -71,7 +72,7 @@ pub(super) static ENTRY: Entry =
 
 /// A text that has been checked. Runs hold it through this trait, so that only the code which reads one links the language.
 pub(super) trait Text: Any + Debug + Send + Sync {
-    /// Returns the language's version on one line, followed by the text.
+    /// Returns the text in the form that [`stored`] gives it.
     fn stored(&self) -> &str;
 
     fn stage(&self, struck: &[String]) -> Stage;
@@ -109,17 +110,36 @@ late! {
     pub fn provide;
 }
 
+/// Returns a text as links and tasks store it: the language's version on one line, and then `source`. If the text is an
+/// edit of an `original`, that follows, and the first line also has the length of `source`.
+pub fn stored(source: &str, original: Option<&str>) -> String {
+    match original {
+        Some(original) => format!("{VERSION} {}\n{source}{original}", source.len()),
+        None => format!("{VERSION}\n{source}"),
+    }
+}
+
+/// Splits a [`stored`] text into its version, its source and its original.
+fn parts(stored: &str) -> (&str, &str, Option<&str>) {
+    let (head, text) = stored.split_once('\n').unwrap_or((stored, ""));
+    let edit = head.split_once(' ').and_then(|(version, length)| {
+        let (source, original) = text.split_at_checked(length.parse().ok()?)?;
+        Some((version, source, Some(original).filter(|it| it.len() <= MAX_BYTES)))
+    });
+    edit.unwrap_or((head, text, None))
+}
+
 fn with_stored_text(run: RunSpec, stored: &str) -> Result<RunSpec, SourceError> {
     READ.get().map_err(|_| refusal(say!("refused.algorithm-not-loaded", id = ID)))?(run, stored)
 }
 
 fn read(run: RunSpec, stored: &str) -> Result<RunSpec, SourceError> {
-    let (version, text) = stored.split_once('\n').unwrap_or((stored, ""));
+    let (version, text, original) = parts(stored);
     if version.parse() != Ok(VERSION) {
         return Err(refusal(say!("refused.algorithm-version", known = VERSION)));
     }
     let algorithm = Algorithm::parse(text).map_err(|why| refusal(say!("refused.algorithm", why)))?;
-    Ok(run.with_algorithm(algorithm))
+    Ok(run.with_algorithm(algorithm, original))
 }
 
 const fn refusal(what: String) -> SourceError {
@@ -168,14 +188,21 @@ pub(crate) fn linearizability(run: &Evidence<'_>) -> Verdict {
 }
 
 impl RunSpec {
-    /// Returns this run with another text. A run of any other scene is first replaced by this scene's.
+    /// Returns this run with another text, which may be an edit of an `original`. A run of any other scene is first
+    /// replaced by this scene's.
     #[must_use]
     #[doc(hidden)]
-    pub fn with_algorithm(self, algorithm: Algorithm) -> Self {
+    pub fn with_algorithm(self, algorithm: Algorithm, original: Option<&str>) -> Self {
         let mut run = if self.scene.id == ID { self } else { Self::of(&SCENE) };
-        let stored = format!("{VERSION}\n{}", algorithm.source());
+        let stored = stored(algorithm.source(), original);
         run.algorithm = Some(Arc::new(Checked { stored, algorithm: Arc::new(algorithm) }));
         run
+    }
+
+    /// Returns this run of an algorithm with the text `source`, if that is valid. This does not link the language.
+    #[doc(hidden)]
+    pub fn with_algorithm_text(self, source: &str) -> Option<Self> {
+        with_stored_text(self, &stored(source, None)).ok()
     }
 
     /// Returns whether `other` has the same scene, and the same program, drawing or algorithm.
@@ -195,7 +222,13 @@ impl RunSpec {
     /// Returns the text of the run's algorithm. Unlike [`Self::algorithm`], this does not link the language.
     #[doc(hidden)]
     pub fn algorithm_text(&self) -> Option<&str> {
-        Some(self.algorithm.as_ref()?.stored().split_once('\n')?.1)
+        Some(parts(self.algorithm.as_ref()?.stored()).1)
+    }
+
+    /// Returns the text of which the run's algorithm is an edit, if it is one. That text has not been checked.
+    #[doc(hidden)]
+    pub fn original_text(&self) -> Option<&str> {
+        parts(self.algorithm.as_ref()?.stored()).2
     }
 
     /// Returns the run's program, drawing or algorithm as a link stores it, if it has one.

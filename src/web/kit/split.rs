@@ -69,6 +69,8 @@ pub(crate) enum SplitPoint {
     Lab,
     /// What the Lab shows only on request: the instruments and the inspector.
     Panels,
+    /// The language of algorithms, and its editor.
+    Language,
     /// The lessons with every scene and instrument, the course map, practice problems and the JavaScript API.
     Lessons,
     /// The parts of the session that most lessons do not need, such as Teach and the code views.
@@ -99,6 +101,7 @@ impl SplitPoint {
             Self::Step => "step",
             Self::Lab => "lab",
             Self::Panels => "panels",
+            Self::Language => "language",
             Self::Lessons => "lessons",
             Self::Extras => "extras",
         }
@@ -107,8 +110,8 @@ impl SplitPoint {
     /// Returns the other split points whose chunks load with this one's. `xtask/src/page/split.rs` has the same list.
     fn included(self) -> &'static [Self] {
         match self {
-            Self::Panels => &[Self::Lab],
-            Self::Extras => &[Self::Lab, Self::Panels, Self::Lessons],
+            Self::Panels | Self::Language => &[Self::Lab],
+            Self::Extras => &[Self::Lab, Self::Panels, Self::Language, Self::Lessons],
             Self::Play | Self::Draw | Self::Step | Self::Lab | Self::Lessons => &[],
         }
     }
@@ -149,6 +152,7 @@ impl SplitPoint {
             Self::Step => provide_puzzles(),
             Self::Lab => provide_gallery(),
             Self::Panels => provide_instruments(),
+            Self::Language => provide_language(),
             Self::Lessons => provide_everything(),
         }
         LOADED.set(LOADED.get() | (1 << self as u8));
@@ -199,6 +203,12 @@ split! { lab:
 split! { panels:
     fn provide_instruments() {
         split_points::panels();
+    }
+}
+
+split! { language:
+    fn provide_language() {
+        split_points::language();
     }
 }
 

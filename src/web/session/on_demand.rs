@@ -10,6 +10,7 @@ use std::hint::black_box;
 
 use lightcone_analysis::outline::Outline;
 use lightcone_app::editor::Stamps;
+use lightcone_app::lab::algorithm;
 use lightcone_app::lab::search::Request;
 use lightcone_app::route::{ChapterRoute, Route, TeachRoute};
 use lightcone_app::{Model, export, split_points};
@@ -43,6 +44,8 @@ pub(super) struct OnDemand<T> {
 
 pub(super) const LAB: OnDemand<Lab> = OnDemand { point: SplitPoint::Lab, table: lab_table };
 pub(super) const PANELS: OnDemand<Panels> = OnDemand { point: SplitPoint::Panels, table: panels_table };
+pub(super) const LANGUAGE: OnDemand<Language> =
+    OnDemand { point: SplitPoint::Language, table: language_table };
 pub(super) const LESSONS: OnDemand<Lessons> = OnDemand { point: SplitPoint::Lessons, table: lessons_table };
 pub(super) const EXTRAS: OnDemand<Extras> = OnDemand { point: SplitPoint::Extras, table: extras_table };
 
@@ -141,6 +144,28 @@ split! { panels:
     }
 }
 
+/// The entry points of the editor of algorithms.
+#[derive(Clone, Copy)]
+pub(super) struct Language {
+    /// Builds the rule panel's title and body as the editor.
+    pub editor: fn(Page) -> Vec<El>,
+    /// Returns the URL fragment that opens a text in the editor, unless the text is invalid.
+    pub address: fn(&str) -> Option<String>,
+}
+
+impl Language {
+    fn new() -> Self {
+        black_box((Lab::new(), split_points::language as fn()));
+        Self { editor: lab::rule::editor::view, address: |text| algorithm::address(text).ok() }
+    }
+}
+
+split! { language:
+    fn language_table() -> Language {
+        Language::new()
+    }
+}
+
 /// The entry points of the lessons, and of the Lab's tools that need every scene.
 #[derive(Clone, Copy)]
 pub(super) struct Lessons {
@@ -235,7 +260,7 @@ pub(super) struct Extras {
 
 split! { extras:
     fn extras_table() -> Extras {
-        black_box((Panels::new(), Lessons::new()));
+        black_box((Panels::new(), Language::new(), Lessons::new()));
         Extras {
             teach: teach::shown,
             chapter: chapter::view,

@@ -81,7 +81,7 @@ async fn restore(visit: Visit, moment: StartTiming) -> Restored {
         interpreter::admit_with_retries(&text).await;
     }
     if found.record.as_ref().is_some_and(|record| lightcone_app::has_saved_algorithm(&record.text)) {
-        SplitPoint::Panels.load().await;
+        SplitPoint::Language.load().await;
     }
     if needs_every_scene(found.record.as_ref(), is_unvisited).await || scorm::is_package() {
         SplitPoint::Lessons.load().await;

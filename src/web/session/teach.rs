@@ -193,6 +193,7 @@ async fn task_rows(course: Course) -> Vec<El> {
         let Ok(text) = library::text(id).await else { continue };
         let title = &*Outline::of(&text).title.leak();
         let row = checkbox_row(&Topic::of_task(id, title), None).attr("data-note", &made::task_note(id));
+        let row = row.attr("data-text", &library::task_texts::find(id).await.unwrap_or_default());
         let remove = own.contains(id).then(|| remove_task(id, title, &row));
         rows.push(row.maybe(remove));
     }

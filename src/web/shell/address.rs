@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use lightcone_app::route::{LessonRoute, Route};
 use lightcone_app::storage_keys::BORROWED_SCENE;
-use lightcone_app::task_link::note;
+use lightcone_app::task_link::{self, note};
 use lightcone_course::lesson::Task;
 
 use crate::kit::el::{El, el};
@@ -19,8 +19,12 @@ thread_local! {
     static SEEN: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
+/// Returns the URL fragment without the algorithms of tasks, which it passes to the library.
 fn hash() -> String {
-    lightcone_app::link::without_punctuation(&window().location().hash().unwrap_or_default()).to_owned()
+    let whole = window().location().hash().unwrap_or_default();
+    let (fragment, packed) = task_link::texts::split(lightcone_app::link::without_punctuation(&whole));
+    library::task_texts::note(packed);
+    fragment.to_owned()
 }
 
 /// Returns the current [`fragment`] and marks it as read, so that [`has_changed`] returns false.

@@ -4,6 +4,7 @@
 pub(crate) mod dropped;
 pub(crate) mod lent;
 pub(crate) mod made;
+pub(crate) mod task_texts;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -108,7 +109,8 @@ split! { extras:
             if !task_link::is_task(&id) && !task_link::is_damaged(&id) {
                 return None;
             }
-            Some(admitting(|| task_link::text(&id)).await.flatten())
+            let packed = task_texts::find(&id).await;
+            Some(admitting(|| task_link::text(&id, packed.as_slice())).await.flatten())
         })
     }
 }

@@ -10,6 +10,7 @@ use web_sys::Event;
 
 use crate::kit::el::{el, mount};
 use crate::kit::prelude::*;
+use crate::kit::split::SplitPoint;
 use crate::kit::{code_field, dom, frame, judge, loader, packer, parser_client, texts};
 
 /// The delay before prefetching starts, so that it does not compete with the visitor's first click for
@@ -52,13 +53,16 @@ async fn load_all() -> bool {
     )
     .await;
     let Some(has_judge) = loader::load_remaining().await else { return false };
+    // The Lab edits algorithms without the judge.
+    if has_judge || SplitPoint::Lab.is_loaded() {
+        code_field::preload();
+    }
     (!has_judge || load_tools().await) && has_lessons
 }
 
-/// Prefetches the editor, the workers and their texts. The workers are started now and kept, because the
+/// Prefetches the workers and their texts. The workers are started now and kept, because the
 /// content security policy only lets them start from the server's script.
 async fn load_tools() -> bool {
-    code_field::preload();
     load_script("course-maker", "maker.js");
     let faults = lightcone_faults::IDS.iter().map(|id| format!("faults/{id}.md"));
     judge::preload().await

@@ -4,6 +4,8 @@ use std::fmt::Write;
 
 use expect_test::expect_file;
 use lightcone_course::protocols::algorithm::{self, EXAMPLE, limits};
+use lightcone_engine::base::NodeId;
+use lightcone_engine::sim::Act;
 
 use super::edited;
 
@@ -83,4 +85,24 @@ fn oversized_texts_and_endless_steps_are_refused() {
         writeln!(lines, "{}", error(&text)).unwrap();
     }
     expect_file!["../../golden/algorithm-limits.txt"].assert_eq(&lines);
+}
+
+#[test]
+fn a_backlog_that_arrives_at_once_is_no_error() {
+    let text = "role Sender: A
+  var n = 0
+  on start: set timer tick to 50
+  on timer tick if n < 20:
+    n ← n + 1; set timer tick to 50
+    for i in 1..100: send Ping to B
+  on Pong: skip
+role Receiver: B
+  on Ping: reply Pong";
+    let protocol = super::read(text);
+    let mut engine = protocol.run.spec.start();
+    engine.act(&Act::Pause(NodeId(1))).unwrap();
+    while engine.step().is_ok() && engine.trace().messages() < 2_000 {}
+    engine.act(&Act::Resume(NodeId(1))).unwrap();
+    while engine.step().is_ok() {}
+    assert_eq!((engine.halt().is_some(), engine.trace().messages()), (false, 4_000));
 }

@@ -1,8 +1,12 @@
 //! Tests an algorithm in the Lab: its steps, strikes and verdicts, its edits, and what keeps them.
 
+use lightcone_app::lab::node_menu::{self, Choice};
+use lightcone_app::lab::protocol::edits::When;
 use lightcone_app::lab::rules::{self, Outcome, panel, predict};
 use lightcone_app::lab::search::what_if::{self, WhatIf};
-use lightcone_app::lab::{actions, address, algorithm, defence, fit, protocol, safeguards, scenario, undo};
+use lightcone_app::lab::{
+    actions, address, algorithm, defence, fit, pin, protocol, safeguards, scenario, undo,
+};
 use lightcone_app::route::Route;
 use lightcone_app::{Model, Msg, has_saved_algorithm, restore, save, screen};
 use lightcone_course::protocols::algorithm::EXAMPLE;
@@ -19,11 +23,11 @@ fn at(fragment: &str) -> Model {
     model
 }
 
-fn open(text: &str) -> Model {
+pub(super) fn open(text: &str) -> Model {
     at(&algorithm::address(text).unwrap())
 }
 
-fn strike(model: &mut Model, title: &str) {
+pub(super) fn strike(model: &mut Model, title: &str) {
     let safeguard = safeguards::all(model).iter().find(|it| it.title == title).expect(title).clone();
     safeguards::set(model, &safeguard, true);
 }
@@ -99,7 +103,10 @@ fn an_edit_keeps_the_actions_and_survives_a_reload_a_link_and_undo() {
     actions::apply(&mut model, &[Act::Crash(NodeId(1))]);
     let (before, slower) = (model.spec().tape, edited(EXAMPLE, "Client: Ann, Bo", "Client: Al, Ann, Bo"));
     algorithm::edit(&mut model, &slower).unwrap();
-    assert_eq!((model.trace().nodes(), crashes(&model), algorithm::changed_lines(&slower)), (4, 1, vec![5]));
+    assert_eq!(
+        (model.trace().nodes(), crashes(&model), algorithm::changed_lines(EXAMPLE, &slower)),
+        (4, 1, Some(vec![5]))
+    );
     assert!(algorithm::edit(&mut model, "role").is_err() && algorithm::text(&model) == Some(&slower));
 
     assert!(has_saved_algorithm(&save(&model)) && !has_saved_algorithm(&save(&at("#home/paxos"))));
@@ -116,6 +123,63 @@ fn an_edit_keeps_the_actions_and_survives_a_reload_a_link_and_undo() {
     undo::undo(&mut model);
     assert_eq!((algorithm::text(&model), model.spec().tape), (Some(EXAMPLE), before));
     assert_eq!(rules::listed(&model).len(), 2);
+}
+
+#[test]
+fn a_failure_is_blamed_on_the_edited_lines_and_compared_with_the_original() {
+    let own = edited(EXAMPLE, "Lock server", "From my notes");
+    let mut model = open(&own);
+    algorithm::edit(&mut model, &edited(&own, "holder = none and ", "")).unwrap();
+    assert!(headline(&model).ends_with("Restoring the edited lines prevents this outcome."));
+    assert!(safeguards::may_be_struck(&model) && safeguards::notice(&model).offers_comparison);
+    safeguards::compare(&mut model);
+    let mut linked = at(&address::shortest(&model).unwrap().to_fragment());
+    for model in [&model, &restore(&save(&model)).unwrap(), &linked] {
+        let summary = pin::PinnedRun::of(model, None).unwrap().summary(model);
+        let [above, below] = summary.headings.map(|it| (it.name, it.outcome));
+        assert_eq!(above, ("Original text".to_owned(), pin::Outcome::Holds));
+        assert_eq!(below, ("Edited text".to_owned(), pin::Outcome::Violated));
+        assert!(summary.difference.contains("Vega"), "{}", summary.difference);
+        assert_eq!(algorithm::original(model), Some(own.as_str()));
+    }
+    // The pinned run keeps its text, whatever the next edit does to the nodes.
+    algorithm::edit(&mut linked, &edited(&own, "Ann, Bo", "Al, Ann, Bo, Cy")).unwrap();
+    let summary = pin::PinnedRun::of(&linked, None).unwrap().summary(&linked);
+    assert_eq!(summary.headings.map(|it| it.lanes), [3, 5]);
+}
+
+#[test]
+fn an_edit_is_not_blamed_for_what_the_original_suffers_too() {
+    let mut model = open(EXAMPLE);
+    model.dispatch(Msg::Seek(1));
+    actions::apply(&mut model, &[Act::Crash(NodeId(2))]);
+    algorithm::edit(&mut model, &edited(EXAMPLE, "leave to 60", "leave to 70")).unwrap();
+    assert!(protocol::is_blocked(&model) && !headline(&model).contains("Restoring"), "{}", headline(&model));
+    algorithm::edit(&mut model, text("paxos")).unwrap();
+    assert_eq!(model.spec().original_text(), None);
+}
+
+/// Chooses the entry of a node's menu that begins with `label`.
+fn choose(model: &mut Model, node: u16, label: &str) {
+    let entries = node_menu::entries(model, NodeId(node), When::Now).concat();
+    match entries.iter().find(|it| it.label.starts_with(label)).map(|it| &it.choice) {
+        Some(Choice::Edit(edit)) => node_menu::apply(model, edit),
+        Some(Choice::Receive(message)) => protocol::receive::receive(model, *message),
+        _ => panic!("{label} is not among {entries:?}"),
+    }
+}
+
+#[test]
+fn an_empty_run_is_ordered_by_hand() {
+    let mut model = open(EXAMPLE);
+    protocol::empty::set(&mut model, true);
+    assert_eq!(model.trace().messages(), 0);
+    for (node, label) in [(0, "enter"), (1, "enter"), (2, "Receive “Request” from Bo")] {
+        choose(&mut model, node, label);
+    }
+    assert!(protocol::hold::is_held(&model));
+    let last = model.trace().message_ids().last().unwrap();
+    assert_eq!((model.trace().messages(), model.trace().receiver(last)), (3, NodeId(1)));
 }
 
 #[test]

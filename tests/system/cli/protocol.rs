@@ -183,3 +183,16 @@ fn a_defence_gives_the_labs_run_and_changes_the_verdicts_of_a_sweep() {
     };
     assert_ne!(verdicts(sweep(&[])), verdicts(sweep(&tcp)));
 }
+
+#[test]
+fn the_manuals_words_are_understood_or_corrected() {
+    use super::shell::{assert_rejected, lightcone};
+
+    let [off, unset] =
+        ["reliable=off", "reliable=false"].map(|it| lightcone(&["run", "paxos", "--assume", it]));
+    assert!(off.status == 0 && off.out == unset.out && off.out != lightcone(&["run", "paxos"]).out);
+    assert_rejected(&["run", "paxos", "--set", "a=1"], &["write --dial"]);
+    assert_rejected(&["run", "paxos", "--steps", "3"], &["write --turns"]);
+    assert_rejected(&["properties", "raft"], &["write claims"]);
+    assert!(lightcone(&["list", "lease"]).out.contains("without.save-holder"));
+}

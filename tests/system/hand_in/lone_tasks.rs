@@ -18,7 +18,7 @@ const OTHER: (&str, &str) = ("task-paxos-11800h1rqh549qfe6", "AwIIAQMIAgQIAw");
 const MODULE_WORK: &str = include_str!("../../../examples/ada.hand-in.txt");
 
 fn lesson(id: &str) -> Lesson {
-    lesson_file::read(&format!("{id}.md"), &task_link::text(id).expect("a task")).expect("a lesson")
+    lesson_file::read(&format!("{id}.md"), &task_link::text(id, &[]).expect("a task")).expect("a lesson")
 }
 
 /// Adds a solution of a task to the hand-in `text`, and hands that task in.
@@ -35,7 +35,7 @@ pub(super) fn solved(name: &str, task: (&str, &str)) -> String {
 
 /// Runs `lightcone grade` in the folder `name`, and returns its output and its standard error. `course` has the
 /// names and contents of the teacher's files.
-pub(super) fn grade(
+pub(crate) fn grade(
     name: &str,
     files: &[&str],
     course: &[(&str, &str)],
@@ -144,7 +144,7 @@ fn task_neither_changes_nor_replaces_a_module_grade() {
 
 #[test]
 fn lesson_file_saved_from_the_task_is_explained_as_a_separate_lesson() {
-    let file = task_link::text(SET.0).expect("a task");
+    let file = task_link::text(SET.0, &[]).expect("a task");
     let (csv, _) =
         grade("file", &[&solved("Bo", SET)], &[("two-phase-commit-task-xxndk5.md", &file)], GRADEBOOK);
     assert!(

@@ -111,7 +111,7 @@ pub fn numbers_in_sentences_are_backed_by_the_run(sight: &Sight<'_>) -> Vec<Stri
     let beat = beats::view(model).filter(|_| sight.stop == Stop::Beat);
     let mut written = Written::of(source, beat.as_ref().map(|beat| beat.index));
     let (sentences, prose) = if let Some(beat) = beat {
-        (vec![beat.sentence.html], String::new())
+        (vec![beat.caption], String::new())
     } else {
         let step = screen::step(model).expect("a step");
         let mut sentences = vec![screen::caption(model).text];

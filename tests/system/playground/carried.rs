@@ -463,7 +463,7 @@ fn hand_in_whose_command_has_displaced_a_locked_loss_is_rejected() {
         "a.txt".to_owned(),
         Ok(format!("lightcone-hand-in 4\nname A\nlesson {RESTORING_TASK}\n{step}\nend\n")),
     );
-    let text = task_link::text(RESTORING_TASK).unwrap();
+    let text = task_link::text(RESTORING_TASK, &[]).unwrap();
     book.grade_lesson(&lesson_file::read(&format!("{RESTORING_TASK}.md"), &text).unwrap());
     assert_eq!(book.rows()[0].marks[0].outcome, Outcome::Rejected);
 }

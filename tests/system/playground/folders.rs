@@ -72,7 +72,7 @@ fn released_keys_translate_a_task_and_an_entry() {
         built-in-task.paxos.why: Grund\nbuilt-in-task.paxos.not-learned: Nie\nstage.Paxos: Synode";
     let translated = std::thread::spawn(move || {
         install_translation(&crate::languages::catalogue(), german);
-        (task_link::text("task-paxos-oslo"), task_link::missed_condition("task-paxos-oslo", 1))
+        (task_link::text("task-paxos-oslo", &[]), task_link::missed_condition("task-paxos-oslo", 1))
     });
     let (text, missed) = translated.join().expect("no panic");
     let text = text.expect("a task");

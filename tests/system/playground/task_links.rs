@@ -100,11 +100,11 @@ pub(super) fn opened_task(id: &str) -> Model {
 }
 
 fn lesson_of(id: &str) -> Lesson {
-    let text = task_link::text(id).unwrap_or_else(|why| panic!("{id}: {why}"));
+    let text = task_link::text(id, &[]).unwrap_or_else(|why| panic!("{id}: {why}"));
     lesson_file::read(&format!("{id}.md"), &text).unwrap_or_else(|bad| panic!("{bad}\n{text}"))
 }
 
-fn opened(lesson: Lesson) -> Model {
+pub(crate) fn opened(lesson: Lesson) -> Model {
     let mut model = Model::new(scenes::OPENING);
     model.open_lesson(lesson.id);
     model.dispatch(Msg::Guide(LessonMsg::Show(true)));
@@ -112,6 +112,6 @@ fn opened(lesson: Lesson) -> Model {
     model
 }
 
-fn is_solved(model: &Model) -> bool {
+pub(crate) fn is_solved(model: &Model) -> bool {
     protocol_task::attempt(model).expect("an open task").standing == Standing::Solved
 }

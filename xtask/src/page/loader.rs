@@ -13,7 +13,7 @@ use super::texts;
 use crate::TaskResult;
 
 /// Names of the code splitting points defined in `src/web/kit/split.rs`.
-const POINTS: [&str; 7] = ["play", "draw", "step", "lab", "panels", LESSONS, "extras"];
+const POINTS: [&str; 8] = ["play", "draw", "step", "lab", "panels", "language", LESSONS, "extras"];
 
 /// Returns the WebAssembly chunk files that a split point needs. A development build has none.
 pub fn chunks(files: &Files, point: &str) -> Vec<String> {
@@ -60,7 +60,7 @@ pub fn files_of(files: &Files, address: &str, judge: &Program) -> Vec<String> {
     let name = address.trim_start_matches('#');
     let point = match name {
         "play" | "draw" | "step" => name,
-        "home/algorithm" => "panels",
+        "home/algorithm" => "language",
         _ if name.starts_with("home/") => "lab",
         _ => LESSONS,
     };

@@ -14,7 +14,8 @@ use crate::{TaskResult, say, shell};
 pub const LESSONS: &str = "lessons";
 
 /// The split points that load others with them. `SplitPoint::included` has the same list.
-const INCLUDED: [(&str, &[&str]); 2] = [("panels", &["lab"]), ("extras", &["lab", "panels", LESSONS])];
+const INCLUDED: [(&str, &[&str]); 3] =
+    [("panels", &["lab"]), ("language", &["lab"]), ("extras", &["lab", "panels", "language", LESSONS])];
 
 /// Prefix of chunk file names. It is followed by the split points that need the chunk, and a content hash.
 const STEM: &str = "chunk";
@@ -142,7 +143,7 @@ mod tests {
     #[test]
     fn split_point_needs_the_chunks_of_those_that_it_includes() {
         let all = points_by_file("lab a.wasm\nlessons b.wasm\nplay b.wasm\n");
-        assert_eq!(all["a.wasm"], ["extras", "lab", "panels"].into());
+        assert_eq!(all["a.wasm"], ["extras", "lab", "language", "panels"].into());
         assert_eq!(all["b.wasm"], ["extras", "lessons", "play"].into());
     }
 

@@ -16,7 +16,7 @@ impl ComparedRunSpec {
     /// Returns whether this spec describes the same run as `branch` currently does.
     pub fn is_branch(&self, model: &Model, branch: &Branch) -> bool {
         match &self.of {
-            ComparedRunSource::Scene { seed, settings, tape } => {
+            ComparedRunSource::Scene { seed, settings, tape, .. } => {
                 (*seed, settings, tape) == (model.session.spec().seed, &branch.settings, &branch.tape)
             }
             ComparedRunSource::Execution(_) => false,
@@ -26,7 +26,8 @@ impl ComparedRunSpec {
 
 impl ComparedRunSource {
     fn of_spec(spec: &RunSpec) -> Self {
-        Self::Scene { seed: spec.seed, settings: spec.settings().clone(), tape: spec.tape.clone() }
+        let text = spec.algorithm_text().map(str::to_owned);
+        Self::Scene { seed: spec.seed, settings: spec.settings().clone(), tape: spec.tape.clone(), text }
     }
 }
 
@@ -98,8 +99,12 @@ impl Model {
         let run = |value: i64| {
             let mut settings = self.session.spec().settings().clone();
             settings.dials.insert(name.to_owned(), value);
-            let run =
-                ComparedRunSource::Scene { seed: self.session.spec().seed, settings, tape: Tape::default() };
+            let run = ComparedRunSource::Scene {
+                seed: self.session.spec().seed,
+                settings,
+                tape: Tape::default(),
+                text: None,
+            };
             (in_english(|| titles::dial_value(owner, dial, value)), run)
         };
         let others = (dial.least..=dial.most).filter(|value| *value != present);
@@ -110,7 +115,11 @@ impl Model {
 /// Returns a named run with `settings` and another seed. It has no recorded interventions, since those apply
 /// only to the original seed.
 fn of_seed(settings: &Settings, seed: u64) -> (String, ComparedRunSource) {
-    let run =
-        ComparedRunSource::Scene { seed: Seed(seed), settings: settings.clone(), tape: Tape::default() };
+    let run = ComparedRunSource::Scene {
+        seed: Seed(seed),
+        settings: settings.clone(),
+        tape: Tape::default(),
+        text: None,
+    };
     (in_english(|| say!("rival.seed", seed)), run)
 }

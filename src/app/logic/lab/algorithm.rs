@@ -1,6 +1,6 @@
 //! Edits the open algorithm, and opens a text as one. This code loads with the language.
 
-use lightcone_course::protocols::algorithm::{self, Algorithm, EXAMPLE, Error};
+use lightcone_course::protocols::algorithm::{self, Algorithm, Error};
 use lightcone_course::protocols::catalogue::TEXTS;
 use lightcone_words::say;
 
@@ -8,9 +8,12 @@ use super::{address, protocol};
 use crate::Model;
 use crate::logic::address::route::{ProtocolRoute, ProtocolRun, RuleMode};
 
-/// Returns the text of the open algorithm, if one is open.
+/// The greatest number of pairs of lines that are compared after a keystroke.
+const MAX_COMPARISONS: usize = 1_000_000;
+
+/// Returns the text of the open algorithm, unless there is none or a task locks it.
 pub fn text(model: &Model) -> Option<&str> {
-    model.protocol.as_ref().and(model.session.spec().algorithm_text())
+    model.session.spec().algorithm_text().filter(|_| model.features().is_composable)
 }
 
 /// Returns the text that *Edit* opens in place of the open protocol, if that is a built-in one with a text.
@@ -39,24 +42,30 @@ pub fn edit(model: &mut Model, text: &str) -> Result<(), Error> {
     let algorithm = Algorithm::parse(text)?;
     if self::text(model).is_some_and(|running| running != algorithm.source()) {
         model.finish_rerun();
-        let run = model.spec().with_algorithm(algorithm);
+        let source = algorithm.source();
+        let original =
+            original(model).filter(|it| changed_lines(it, source).is_some_and(|all| !all.is_empty()));
+        let run = model.spec().with_algorithm(algorithm, original);
         protocol::rebuild(model, run, say!("algorithm.edited").to_owned());
     }
     protocol::current(model).map_or(Ok(()), |open| algorithm::check_scenarios(open))
 }
 
-/// Returns the built-in text from which `text` derives, which is the one with the same title.
-pub fn original(text: &str) -> Option<&'static str> {
-    fn title(text: &str) -> Option<&str> {
-        text.lines().find_map(|line| Some(line.strip_prefix("title:")?.trim()))
-    }
-    TEXTS.map(|it| it.1).into_iter().chain([EXAMPLE]).find(|it| title(it) == title(text))
+/// Returns the text against which edits are marked: the one that the user began to edit, or else the running one. A text
+/// without a property is still being written, so it has none.
+pub fn original(model: &Model) -> Option<&str> {
+    let run = model.session.spec();
+    run.original_text()
+        .or(text(model).filter(|_| run.algorithm().is_some_and(|it| !it.properties.is_empty())))
 }
 
-/// Returns the numbers of the lines of `text` that differ from its [`original`]. The line after a deleted one counts.
-pub fn changed_lines(text: &str) -> Vec<u32> {
-    let Some(original) = original(text) else { return Vec::new() };
+/// Returns the numbers of the lines of `text` that differ from `original`. The line after a deleted one counts. Returns
+/// `None` if most lines differ, since `text` is then another algorithm.
+pub fn changed_lines(original: &str, text: &str) -> Option<Vec<u32>> {
     let [old, new] = [original, text].map(|it| Vec::from_iter(it.lines().map(str::trim_end)));
+    if old.len() * new.len() > MAX_COMPARISONS {
+        return None;
+    }
     // The lengths of the longest common subsequences of all their ends.
     let mut common = vec![vec![0_u16; new.len() + 1]; old.len() + 1];
     for (i, j) in (0..old.len()).rev().flat_map(|i| (0..new.len()).rev().map(move |j| (i, j))) {
@@ -72,6 +81,7 @@ pub fn changed_lines(text: &str) -> Vec<u32> {
         changed.push(j as u32 + 1);
         if i < old.len() && common[i + 1][j] >= common[i][j + 1] { i += 1 } else { j += 1 }
     }
+    changed.extend((i < old.len()).then_some(new.len() as u32));
     changed.dedup();
-    changed
+    (2 * usize::from(common[0][0]) >= old.len().max(new.len())).then_some(changed)
 }

@@ -48,6 +48,8 @@ pub struct Features {
     pub has_address: bool,
     /// The run's name is enough for an address, which needs no link until the user changes something.
     pub has_named_address: bool,
+    /// The user can order the run by hand, start it empty, and set it as a task.
+    pub is_composable: bool,
     /// The diagram hides routine events until the user asks for them.
     pub hides_routine: bool,
     /// The nodes follow rules, which explain each dot.
@@ -70,6 +72,7 @@ impl Features {
         has_few_controls: false,
         has_address: false,
         has_named_address: false,
+        is_composable: false,
         hides_routine: false,
         has_rules: false,
         follows_drawing: false,
@@ -85,14 +88,22 @@ impl Features {
         has_few_controls: true,
         has_address: true,
         has_named_address: true,
+        is_composable: true,
         hides_routine: true,
         has_rules: true,
         ..Self::SCENE
     };
-    const TASK: Self = Self { has_address: false, has_named_address: false, is_task: true, ..Self::PROTOCOL };
+    const TASK: Self = Self {
+        has_address: false,
+        has_named_address: false,
+        is_composable: false,
+        is_task: true,
+        ..Self::PROTOCOL
+    };
     const ALGORITHM: Self = Self { has_named_address: false, ..Self::PROTOCOL };
     const DRAWING: Self = Self {
         has_named_address: false,
+        is_composable: false,
         hides_routine: false,
         has_rules: false,
         follows_drawing: true,

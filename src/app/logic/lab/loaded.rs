@@ -3,11 +3,10 @@
 
 use lightcone_course::protocols::{Property, Scenario};
 use lightcone_course::scenes::RunSpec;
-use lightcone_engine::base::{EventId, MessageId};
+use lightcone_engine::base::MessageId;
 use lightcone_engine::late;
 
 use super::rules::predict::questions;
-use super::rules::{self, Explanation};
 use super::{drawing, effect, fit, safeguards};
 use crate::logic::lesson::protocol_task;
 use crate::logic::queries::Caption;
@@ -35,7 +34,6 @@ pub fn flip(model: &mut Model, fault: &str, held: bool) {
 /// The functions that need the rules.
 #[derive(Clone, Copy)]
 pub(super) struct Explainer {
-    pub explain: fn(&Model, EventId) -> Option<Explanation>,
     pub questions: fn(&Model) -> Vec<Question>,
     pub reviewed_scenario: fn(&Model) -> Option<&Scenario>,
     pub cause: for<'p> fn(&Model, &'p [Property]) -> Option<safeguards::Blame<'p>>,
@@ -56,7 +54,6 @@ late! {
     pub fn provide_fitting;
 
     pub(super) const EXPLAINER: Late<Explainer> = Explainer {
-        explain: |model, event| rules::of_event(&*rules::replay(model)?, event),
         questions: questions::list,
         reviewed_scenario: safeguards::reviewed_scenario,
         cause: safeguards::cause,

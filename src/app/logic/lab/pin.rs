@@ -10,6 +10,7 @@ mod side;
 
 use std::sync::Arc;
 
+use lightcone_course::protocols;
 use lightcone_course::scenes::{Verdict, struck};
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::{Position, Word};
@@ -40,9 +41,10 @@ fn is_withheld(model: &Model) -> bool {
 /// Returns whether the current run is the pinned one.
 pub fn is_current(model: &Model) -> bool {
     model.pinned().is_some_and(|pinned| match &pinned.of {
-        ComparedRunSource::Scene { seed, settings, tape } => {
+        ComparedRunSource::Scene { seed, settings, tape, .. } => {
             let own = model.session.spec();
             (*seed, settings, tape) == (own.seed, own.settings(), model.engine().tape())
+                && pinned.of.other_text(own).is_none()
         }
         ComparedRunSource::Execution(_) => false,
     })
@@ -157,8 +159,11 @@ impl PinnedRun {
     fn start(current: &Model, spec: &Arc<ComparedRunSpec>, earliest_end: TrueTime) -> Option<Self> {
         let mut model = Model::of(spec.of.run(current.session.spec())?, View::default());
         let other = current.protocol.as_ref()?;
-        let mut open =
-            OpenProtocol { is_pinned: true, earliest_end, ..OpenProtocol::new(Arc::clone(&other.protocol)) };
+        let own = match spec.of.other_text(current.session.spec()) {
+            Some(_) => protocols::of_own_work(model.session.spec())?,
+            None => Arc::clone(&other.protocol),
+        };
+        let mut open = OpenProtocol { is_pinned: true, earliest_end, ..OpenProtocol::new(own) };
         if is_current(current) {
             open.copy_simulations(other, current.revision(), model.revision());
         }
@@ -239,7 +244,9 @@ impl PinnedRun {
 fn earliest_end(current: &Model, pinned: &ComparedRunSpec) -> TrueTime {
     let ComparedRunSource::Scene { settings, .. } = &pinned.of else { return TrueTime::ZERO };
     let is_only_below = |id: &String| !settings.dials.contains_key(&struck::dial_name(id));
-    let lacks_rule = current.session.spec().struck().iter().any(is_only_below) && !is_current(current);
+    let run = current.session.spec();
+    let lacks_rule =
+        run.struck().iter().any(is_only_below) && !is_current(current) || pinned.of.other_text(run).is_some();
     lacks_rule.then(|| protocol::end(current)).flatten().unwrap_or_default()
 }
 

@@ -6,17 +6,18 @@
 pub(crate) mod of_run;
 
 use lightcone_course::protocols::rules::{self, ReviewedRun, Safeguard};
-use lightcone_course::protocols::{Property, Protocol, Scenario};
+use lightcone_course::protocols::{self, Property, Protocol, Scenario};
 use lightcone_course::scenes::struck::dial_name;
 use lightcone_course::scenes::{RunSpec, Verdict};
 use lightcone_engine::sim::Word;
 use lightcone_words::{say, translate};
 
 pub use self::of_run::struck_in;
-use self::of_run::{restore, restored_run};
+use self::of_run::{restore, restored_run, unedited_run};
 use super::kind::Features;
 use super::rules::panel;
 use super::{loaded, pin, protocol, scenario, search, settings};
+use crate::state::lab::protocol::Protected;
 use crate::state::msg::view::InstrumentMsg;
 use crate::state::session::Change;
 use crate::{Model, Selection};
@@ -41,13 +42,14 @@ pub struct Notice {
     pub is_locked: bool,
 }
 
-/// Returns whether the open protocol's dials have changed, which may have struck a safeguard, or a reviewed run is
-/// open. The run of a safeguard that is off by default changes no dial.
+/// Returns whether the open protocol's dials have changed, which may have struck a safeguard, or its text has, or a
+/// reviewed run is open. The run of a safeguard that is off by default changes no dial.
 pub fn may_be_struck(model: &Model) -> bool {
     let dials = &model.session.spec().settings().dials;
     model.features().has_rules
         && protocol::current(model).is_some_and(|it| it.run.spec.settings().dials != *dials)
         || !model.session.spec().struck().is_empty()
+        || model.session.spec().original_text().is_some()
         || loaded::EXPLAINER.get().is_ok_and(|code| (code.reviewed_scenario)(model).is_some())
 }
 
@@ -77,7 +79,8 @@ pub fn notice(model: &Model) -> Notice {
         }
     }
     let why = reviewed(model).map(|(safeguard, run)| (safeguard.clone(), translate(run.why)));
-    let offers_comparison = !blamed(model).is_empty() && pin::is_offered(model) && !pin::is_on(model);
+    let is_blamed = !blamed(model).is_empty() || blames_edits(model);
+    let offers_comparison = is_blamed && pin::is_offered(model) && !pin::is_on(model);
     let Features { has_named_address, is_task, .. } = model.features();
     Notice {
         struck,
@@ -179,16 +182,29 @@ fn blamed(model: &Model) -> Vec<Safeguard> {
     }
 }
 
-/// Pins the same actions with the rules restored above a reviewed or found run, and shows both to their end.
+/// Returns whether the open run has failed, and restoring the edited lines of its algorithm prevents that.
+fn blames_edits(model: &Model) -> bool {
+    let Some(open) = model.protocol.as_ref().filter(|_| model.session.spec().original_text().is_some())
+    else {
+        return false;
+    };
+    let all = protocol::properties(model);
+    protocol::failure(&all).is_some()
+        && cause(model, &all).is_some()
+        && open.protected.borrow().as_ref().is_some_and(|(_, it)| it.needs_original)
+}
+
+/// Pins the same actions with the rules restored above a run that fails without them, and shows both to their end.
 pub fn compare(model: &mut Model) {
-    let struck = blamed(model);
-    if struck.is_empty() {
-        return;
-    }
     let Some(open) = protocol::current(model) else { return };
-    let Some(restored) = restore(open, &model.spec(), &struck) else { return };
+    let restored = match &blamed(model)[..] {
+        _ if blames_edits(model) => unedited_run(open, &model.spec()),
+        [] => None,
+        struck => restore(open, &model.spec(), struck).map(|it| it.run),
+    };
+    let Some(restored) = restored else { return };
     model.update_instrument(InstrumentMsg::Show(None));
-    model.pin(&restored.run);
+    model.pin(&restored);
     protocol::show_outcome(model);
 }
 
@@ -198,8 +214,24 @@ pub fn protected(protocol: &Protocol, run: &RunSpec, struck: &[Safeguard]) -> Ve
     if struck.is_empty() {
         return Vec::new();
     }
-    let Some(restored) = restored_run(protocol, run, struck) else { return Vec::new() };
-    let mut properties = protocol.outcome(&restored).properties;
+    restored_run(protocol, run, struck).map(|restored| all_holding(protocol, &restored)).unwrap_or_default()
+}
+
+/// Returns what restoring the `struck` safeguards saves in `run`, or else what restoring its edited lines too does.
+fn protected_by_lines(protocol: &Protocol, run: &RunSpec, struck: &[Safeguard]) -> Protected {
+    let ids = protected(protocol, run, struck);
+    if ids.is_empty()
+        && let Some(unedited) = unedited_run(protocol, run)
+        && let Some(original) = protocols::of_own_work(&unedited)
+    {
+        return Protected { ids: all_holding(&original, &unedited), needs_original: true };
+    }
+    Protected { ids, needs_original: false }
+}
+
+/// Returns the IDs of the properties if all hold at the end of `run`, and otherwise none.
+fn all_holding(protocol: &Protocol, run: &RunSpec) -> Vec<Word> {
+    let mut properties = protocol.outcome(run).properties;
     properties.retain(|it| !it.is_harmless());
     if properties.iter().any(|it| it.verdict != Verdict::Holds) {
         return Vec::new();
@@ -230,8 +262,14 @@ pub(super) fn cause<'p>(model: &Model, all: &'p [Property]) -> Option<Blame<'p>>
     }
     let mut cached = open.protected.borrow_mut();
     cached.take_if(|(revision, _)| *revision != model.revision());
-    let find = || (model.revision(), protected(&open.protocol, &model.spec(), &struck));
-    blame(all, &struck, &cached.get_or_insert_with(find).1)
+    let find = || (model.revision(), protected_by_lines(&open.protocol, &model.spec(), &struck));
+    let (_, protected) = cached.get_or_insert_with(find);
+    let (property, sentence) = blame(all, &struck, &protected.ids)?;
+    Some(match (protected.needs_original, struck.is_empty()) {
+        (false, _) => (property, sentence),
+        (true, true) => (property, say!("safeguard.edits-caused")),
+        (true, false) => (property, say!("safeguard.all-caused")),
+    })
 }
 
 /// Returns the healthy start with the open run's strikes, unless they are only the settings of an ordinary scenario.

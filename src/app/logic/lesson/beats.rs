@@ -1,8 +1,6 @@
 //! Plays beats, the short captioned animations that introduce a lesson step. While a beat is shown, it
 //! replaces its step.
 
-mod sentence;
-
 use lightcone_course::lesson::beats::Beat;
 use lightcone_course::lesson::{ShownRun, Until};
 use lightcone_engine::base::{Duration, TrueTime};
@@ -11,7 +9,6 @@ use super::frame;
 use super::kinds::kind::{Entry, Kind};
 use super::{Phase, Stop, pacing};
 use crate::state::lesson::display::Camera;
-pub use crate::state::lesson::display::Sentence;
 pub use crate::state::msg::lesson::BeatMsg;
 use crate::state::msg::lesson::LessonMsg;
 use crate::{Model, Msg, Pace};
@@ -26,8 +23,8 @@ pub struct BeatView {
     pub index: usize,
     /// The number of animations (beats) that introduce the lesson step.
     pub count: usize,
-    /// The caption shown with this introductory animation.
-    pub sentence: Sentence,
+    /// The caption shown with this introductory animation, as safe HTML.
+    pub caption: String,
 }
 
 /// Returns the view-model of the introductory animation (beat) on screen, or `None` if there is none.
@@ -36,7 +33,7 @@ pub fn view(model: &Model) -> Option<BeatView> {
     Some(BeatView {
         index: guide.beat.index?,
         count: guide.beats().len(),
-        sentence: guide.beat.sentence.clone(),
+        caption: guide.beat.caption.clone(),
     })
 }
 
@@ -76,7 +73,8 @@ pub(super) fn open_step(model: &mut Model, step: usize) {
     }
 }
 
-fn show(model: &mut Model, step: usize, index: usize) {
+/// Shows the beat `index` of `step`.
+pub(crate) fn show(model: &mut Model, step: usize, index: usize) {
     model.switch_scene(model.scene_of_step(step));
     model.lesson.enter(model.lesson_id(), step);
     model.lesson.beat_mut().index = Some(index);
@@ -133,9 +131,9 @@ impl Kind for Beats {
             (interval(&shown).unwrap_or_default(), model.lesson.target().unwrap_or_default());
         model.seek_to_stop(target);
         model.describe_result();
-        let sentence = Sentence::of(model, &model.guide().told.result);
+        let caption = model.guide().told.result.clone();
         let state = model.lesson.beat_mut();
-        (state.end, state.sentence) = (end, sentence);
+        (state.end, state.caption) = (end, caption);
         frame::play_whole(model, from, Stop { now: end, ..target }, LENGTH);
         model.announce_heading();
     }

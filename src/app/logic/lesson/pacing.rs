@@ -25,7 +25,7 @@ pub fn is_outcome_pending(model: &Model) -> bool {
     let guide = model.guide();
     guide.is_in_beats()
         && matches!(model.pace, Pace::Planned(_))
-        && !split_at_outcome(&guide.beat.sentence.html).1.is_empty()
+        && !split_at_outcome(&guide.beat.caption).1.is_empty()
 }
 
 /// Skips to the end of the playback in progress, if any.

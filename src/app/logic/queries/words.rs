@@ -13,7 +13,7 @@ use super::sight::{Eyes, is_visible};
 use super::stamps::stamp;
 use crate::Model;
 use crate::logic::lab::dots;
-use crate::logic::presenter::Presenter;
+use crate::logic::lab::rules::replay::command;
 use crate::logic::queries::subject::Subject;
 use crate::logic::sandbox::program;
 use crate::state::titles;
@@ -124,7 +124,7 @@ pub fn event_sentence(model: &Model, event: EventId) -> String {
         }
         EventKind::Local if label.is_empty() => say!("said.does-something", name),
         EventKind::Local if model.protocol.is_some() => {
-            say!("caption.at-node", name, what = model.command_text(event).unwrap_or(label))
+            say!("caption.at-node", name, what = command(model, event).unwrap_or(label))
         }
         EventKind::Local => say!("said.does", name, label),
         EventKind::Send | EventKind::Receive

@@ -231,6 +231,8 @@ table! {
     FIGURE: Family = "figure-", Learner, Draft;
     /// A draft of an algorithm in pseudocode, by draft ID.
     ALGORITHM: Family = "algorithm-", Learner, Draft;
+    /// The packed algorithm of a Lab task that came with a link or a teacher's draft, by task ID.
+    TASK_TEXT: Family = "task-text-", Learner, Single;
     /// A draft of a program, by draft ID.
     PROGRAM: Family = "program-", Learner, Draft;
     /// A learner's text that was replaced, or that two tabs edited, by `KEY/TIME`.

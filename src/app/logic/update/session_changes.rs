@@ -94,8 +94,10 @@ impl Model {
     /// Replaces the run with `spec`, which must be a run of the same scene, and moves to its start.
     pub(crate) fn load_run(&mut self, spec: &RunSpec) {
         if spec.algorithm_text() != self.session.spec().algorithm_text() {
-            // A pinned run of the earlier text may have other nodes.
-            self.view.beside.rivals.clear();
+            // Runs side by side must have the same nodes.
+            if self.pinned().is_none() || spec.algorithm_text().is_none() {
+                self.view.beside.rivals.clear();
+            }
             self.protocol = protocols::of_own_work(spec).map(OpenProtocol::new);
         }
         self.change_session(|session| session.load(spec));

@@ -306,7 +306,7 @@ impl Preview {
         staging.aids.parks_cards = !self.keys.is_empty() || self.is_held();
         staging.is_held = self.is_held();
         staging.separates_new_flights =
-            !model.is_moving() && self.keys.is_empty() && model.features().has_named_address;
+            !model.is_moving() && self.keys.is_empty() && model.features().is_composable;
         if is_drawing {
             staging
                 .cards

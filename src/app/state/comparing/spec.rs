@@ -49,6 +49,8 @@ pub enum ComparedRunSource {
         settings: Settings,
         /// The user's recorded interventions.
         tape: Tape,
+        /// The text of the run's algorithm, or `None` for that of the current run.
+        text: Option<String>,
     },
     /// The execution with this index in the imported log.
     Execution(usize),
@@ -73,10 +75,19 @@ pub enum CompareTarget {
 }
 
 impl ComparedRunSource {
+    /// Returns the text of this run's algorithm, if `current` has another.
+    pub(crate) fn other_text(&self, current: &RunSpec) -> Option<&str> {
+        let Self::Scene { text: Some(text), .. } = self else { return None };
+        current.algorithm_text().is_some_and(|own| own != text).then_some(text)
+    }
+
     /// Returns this run of the scene and the program of `current`, or `None` if it is not a valid simulated run.
     pub(crate) fn run(&self, current: &RunSpec) -> Option<RunSpec> {
-        let Self::Scene { seed, settings, tape } = self else { return None };
+        let Self::Scene { seed, settings, tape, .. } = self else { return None };
         let mut run = current.anew();
+        if let Some(text) = self.other_text(current) {
+            run = run.with_algorithm_text(text)?;
+        }
         run.set(settings.clone()).ok()?;
         (run.seed, run.tape) = (*seed, tape.clone());
         Some(run)

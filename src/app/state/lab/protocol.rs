@@ -66,6 +66,13 @@ pub(crate) struct Situation {
     pub(crate) is_loaded: bool,
 }
 
+/// The properties that hold in a run once its rules are restored.
+pub(crate) struct Protected {
+    pub(crate) ids: Vec<Word>,
+    /// Whether that takes the edited lines too, and not only the struck ones.
+    pub(crate) needs_original: bool,
+}
+
 /// The longest real time that playback takes from one visible step to the next.
 pub(crate) const MAX_INTERVAL: Duration = Duration::millis(600);
 
@@ -80,8 +87,8 @@ pub(crate) struct OpenProtocol {
     pub(crate) replay: RefCell<Option<(Revision, Option<Arc<Replay>>)>>,
     /// The properties that were checked last.
     pub(crate) properties: RefCell<Option<(RunPoint, Vec<Property>)>>,
-    /// The IDs of the properties that restoring the struck safeguards saves in the run that was judged last.
-    pub(crate) protected: RefCell<Option<(Revision, Vec<Word>)>>,
+    /// The properties that restoring lines saves in the run that was judged last.
+    pub(crate) protected: RefCell<Option<(Revision, Protected)>>,
     /// The number of passes over a run that the caches have not saved.
     pub(crate) passes: Cell<usize>,
     /// Whether this is a pinned run, about which no sentence is shown.

@@ -3,7 +3,6 @@
 use std::sync::OnceLock;
 
 use lightcone_analysis::plots::Plot;
-use lightcone_diagram::Tone;
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, Position};
 
@@ -20,16 +19,8 @@ pub(crate) struct BeatState {
     pub(crate) is_finished: bool,
     /// The simulation time at which the current introductory animation (beat) ends.
     pub(crate) end: TrueTime,
-    pub sentence: Sentence,
-}
-
-/// A caption whose node names and quoted messages are coloured to match the picture.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Sentence {
-    /// The caption as safe HTML, with each coloured phrase in a `mark` element.
-    pub html: String,
-    /// The colours of the caption's `mark` elements, in order.
-    pub tones: Vec<Tone>,
+    /// The caption of that beat, as safe HTML with the values at its end.
+    pub caption: String,
 }
 
 /// The state of a pointer drag in a goal step.

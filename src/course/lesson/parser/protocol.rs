@@ -13,9 +13,10 @@ use crate::lesson::sanitize::{Piece, render};
 use crate::lesson::source::StepSource;
 use crate::lesson::syntax::block::lines_and_mistakes;
 use crate::lesson::syntax::expressions::Reader;
-use crate::lesson::syntax::markdown::{is_fenced, take_block, text_of};
+use crate::lesson::syntax::markdown::{is_fenced, take_block, take_fenced, text_of};
 use crate::lesson::syntax::protocol;
 use crate::lesson::{Problem, Said, ShownRun, Step, StepText, Task};
+use crate::protocols::algorithm::{self, Error};
 
 type Parse =
     fn(&LessonParser<'_>, &[Piece<'_>], &mut InheritedState, &mut StepSource) -> Result<Step, Problem>;
@@ -60,6 +61,13 @@ fn parse(
     inherited: &mut InheritedState,
     source: &mut StepSource,
 ) -> Result<Step, Problem> {
+    let (text, section) = take_fenced("algo", section);
+    let section = &section[..];
+    if let Some((at, text)) = &text {
+        let wrong = |it: Error| (it.line as usize - 1, format!("{}; {}", it.message, it.remedy));
+        let read = algorithm::read(&[text, "\n"].concat());
+        inherited.algorithm = Some(read.map_err(|why| parser.in_block(*at, wrong(why)))?);
+    }
     let (before, mut after) = section.split_at(block_of(section).unwrap_or(0));
     let at = after.first().map_or(0, |(_, at)| *at);
     let block = text_of(take_block(&mut after));
@@ -75,7 +83,7 @@ fn parse(
         let why = "this line has no key; write `key: value`, as in `faults: at most 2 of lose`";
         return Err(parser.in_block(at, (*place, why.to_owned())));
     }
-    let task = match protocol::read(&lines) {
+    let task = match protocol::read(&lines, inherited.algorithm.as_ref()) {
         Ok(task) => task,
         Err(mut bad) => {
             let last = bad.pop().unwrap_or_default();
@@ -83,6 +91,9 @@ fn parse(
             return Err(parser.in_block(at, last));
         }
     };
+    if let Some((at, _)) = text.filter(|_| task.start.algorithm_text().is_none()) {
+        return Err(parser.error_at(at, "the task does not run this block; write `protocol: algorithm`"));
+    }
     source.keys.extend(lines.iter().map(|(place, key, _)| (parser.line(at) + 1 + place, (*key).to_owned())));
     source.answer = after.first().map_or(source.heading, |(_, at)| parser.line(*at));
 

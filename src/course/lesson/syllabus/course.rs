@@ -16,6 +16,9 @@ const MODULE: &str = "module:";
 /// The prefix of the line with the teacher's sentence for the Lab task above it.
 const NOTE: &str = "note:";
 
+/// The prefix of the line with the packed algorithm of the Lab task above it.
+const TEXT: &str = "text:";
+
 /// The maximum length of a course title in characters, as limited by SCORM manifests.
 const MAX_TITLE: usize = 200;
 
@@ -78,6 +81,8 @@ pub struct Listed {
     pub part: String,
     /// The teacher's sentence for a Lab task, or an empty string.
     pub note: String,
+    /// The packed text of a Lab task's algorithm, or an empty string.
+    pub text: String,
 }
 
 impl List {
@@ -88,7 +93,7 @@ impl List {
     pub const MAX_NOTE: usize = 200;
 
     /// Parses a `course.txt`. Each line is a lesson ID, a file name, a `[Title]` that starts a part,
-    /// `title: TEXT`, `note: TEXT` or `module: EDITION PARTS`. A `#` starts a comment.
+    /// `title: TEXT`, `note: TEXT`, `text: CODE` or `module: EDITION PARTS`. A `#` starts a comment.
     pub fn parse(text: &str) -> Self {
         let (mut list, mut part) = (Self::default(), "");
         let mut module_line = None;
@@ -117,6 +122,16 @@ impl List {
                     }
                     _ => {
                         let why = "write a note of at most 200 characters, below a Lab task";
+                        list.problems.push(Problem::error(line, why.to_owned()));
+                    }
+                }
+                continue;
+            }
+            if let Some(packed) = value_of(TEXT, text) {
+                match list.entries.last_mut().filter(|it| it.id.starts_with("task-") && it.text.is_empty()) {
+                    Some(entry) => packed.trim().clone_into(&mut entry.text),
+                    None => {
+                        let why = "put one `text:` line below the Lab task that runs it";
                         list.problems.push(Problem::error(line, why.to_owned()));
                     }
                 }
@@ -164,6 +179,7 @@ impl List {
                     is_file,
                     part: part.to_owned(),
                     note: String::new(),
+                    text: String::new(),
                 });
             }
         }
@@ -184,11 +200,18 @@ impl List {
                 text.extend(["[", part, "]\n"]);
             }
             text.extend([entry.id, "\n"]);
-            if !entry.note.is_empty() {
-                text.extend([NOTE, " ", &entry.note, "\n"]);
+            for (key, value) in [(NOTE, &entry.note), (TEXT, &entry.text)] {
+                if !value.is_empty() {
+                    text.extend([key, " ", value, "\n"]);
+                }
             }
         }
         text
+    }
+
+    /// Returns the packed algorithms of the list's Lab tasks.
+    pub fn texts(&self) -> Vec<String> {
+        self.entries.iter().map(|entry| entry.text.clone()).filter(|text| !text.is_empty()).collect()
     }
 }
 

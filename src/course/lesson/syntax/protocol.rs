@@ -14,7 +14,7 @@ use crate::lesson::Names;
 use crate::lesson::sanitize::{inline, marked};
 use crate::protocols::task::{FaultKind, MAX_ACTIONS, Objective, ProtocolTask};
 use crate::protocols::{self, Protocol, Setting, record_until};
-use crate::scenes::{RunSpec, given_disks, sandbox};
+use crate::scenes::{RunSpec, algorithm, given_disks, sandbox};
 
 /// The keys, of which the first three may appear only once.
 const KEYS: [&str; 10] =
@@ -27,8 +27,11 @@ const VERSION: &str = " version ";
 const SHOWS_FORM: &str = "write a property and then `breaks`, `is blocked` or `holds`";
 const FAULTS_FORM: &str = "write `faults: at most 2 of lose, crash`, or `faults: none`";
 
-/// Parses the block of a step's task. Returns all its errors if it has any.
-pub(in crate::lesson) fn read(lines: &[Line<'_>]) -> Result<ProtocolTask, Vec<BlockError>> {
+/// Parses the block of a step's task. `own` is the lesson's latest algorithm. Returns all the block's errors if it has any.
+pub(in crate::lesson) fn read(
+    lines: &[Line<'_>],
+    own: Option<&Arc<Protocol>>,
+) -> Result<ProtocolTask, Vec<BlockError>> {
     let mut bad = misplaced_keys(lines);
     let first = |key: &str| lines.iter().find(|line| line.1 == key).map(|&(place, _, value)| (place, value));
     let Some((place, name)) = first("protocol") else {
@@ -37,7 +40,7 @@ pub(in crate::lesson) fn read(lines: &[Line<'_>]) -> Result<ProtocolTask, Vec<Bl
         bad.truncate(1);
         return Err(bad);
     };
-    let protocol = protocol(name).map_err(|why| vec![(place, why)])?;
+    let protocol = protocol(name, own).map_err(|why| vec![(place, why)])?;
     if let Some(text) = protocol.run.spec.program() {
         // In the page, this asks for the interpreter, so that the task can run as soon as it is parsed.
         sandbox::check(text).map_err(|bad| vec![(place, bad.what)])?;
@@ -116,9 +119,16 @@ fn candidate(name: &str, alias: &str) -> Candidate {
 }
 
 /// Parses `NAME` or `NAME version N`.
-fn protocol(text: &str) -> Result<Arc<Protocol>, String> {
+fn protocol(text: &str, own: Option<&Arc<Protocol>>) -> Result<Arc<Protocol>, String> {
     let (name, version) = text.split_once(VERSION).unwrap_or((text, "1"));
     let version = version.parse().map_err(|_| format!("{version:?} is not a version; write `version 1`"))?;
+    if name.eq_ignore_ascii_case(algorithm::ID) {
+        // This refuses the version of a later release.
+        protocols::load_start(algorithm::ID, version)?;
+        return own
+            .cloned()
+            .ok_or_else(|| "there is no algorithm yet; put its text in an `algo` block".to_owned());
+    }
     let all = protocols::headings();
     let index = find("protocol", name, &Vec::from_iter(all.iter().map(|it| candidate(it.title, it.id))))?;
     protocols::load_start(all[index].id, version)

@@ -18,6 +18,9 @@ pub struct Faults {
     pub roles: Vec<Role>,
     /// The first change that the task does not allow, if any. Exceeding the target is not one.
     pub breach: Option<Breach>,
+    /// The number of the learner's commands that a node has put off, before a given fault. Nothing tells their messages
+    /// from the given ones, so they could take that fault.
+    pub put_off: usize,
 }
 
 /// The role of an action in a task.
@@ -63,7 +66,8 @@ impl Faults {
 
 pub(super) fn count(task: &ProtocolTask, run: &RunSpec) -> Faults {
     let (start, actions) = (&task.start, run.tape.actions());
-    let refused = |breach| Faults { roles: vec![Role::Forbidden; actions.len()], breach: Some(breach) };
+    let refused =
+        |breach| Faults { roles: vec![Role::Forbidden; actions.len()], breach: Some(breach), put_off: 0 };
     if (run.scene.id, run.text(), run.seed) != (start.scene.id, start.text(), start.seed) {
         return refused(Breach::Setup);
     }
@@ -88,8 +92,13 @@ pub(super) fn count(task: &ProtocolTask, run: &RunSpec) -> Faults {
             }
         }
     }
-    let breach = breach(task, run, &roles, missing.is_empty(), replay.len() == actions.len());
-    Faults { roles, breach }
+    let is_given_fault = |it: &usize| roles[*it] == Role::Given && FaultKind::of(&actions[*it].act).is_some();
+    let before = 0..(0..actions.len()).rfind(is_given_fault).unwrap_or(0);
+    let put_off = before.filter(|it| roles[*it] == Role::Command && replay.is_put_off(*it)).count();
+    // In other tasks, released work may have such commands, but they cannot replace what the task asks for.
+    let has_given = missing.is_empty() && (put_off == 0 || !task.has_menus);
+    let breach = breach(task, run, &roles, has_given, replay.len() == actions.len());
+    Faults { roles, breach, put_off }
 }
 
 fn breach(

@@ -47,6 +47,13 @@ impl<'a> Replay<'a> {
         &self.actions[index].act
     }
 
+    /// Returns whether the command `index` has sent no message, so that its node may have put it off.
+    pub(super) fn is_put_off(&self, index: usize) -> bool {
+        let trace = self.engine.trace();
+        let mut sends = trace.events().filter(|it| trace.kind(*it) == EventKind::Send);
+        matches!(self.act(index), Act::Order { .. }) && sends.all(|it| trace.command_of(it) != Some(index))
+    }
+
     /// Returns whether the action `index` is the action `original` of the run `given`, at the same place.
     pub(super) fn repeats(&self, index: usize, given: &Self, original: usize) -> bool {
         if index >= self.len() {

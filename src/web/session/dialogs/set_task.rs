@@ -6,8 +6,8 @@ use lightcone_app::lab::address as situation;
 use lightcone_app::route::{Route, TeachRoute};
 use lightcone_app::storage_keys::TASK_NOTE;
 use lightcone_app::task_link::draft::{self, Draft, MAX_TARGET};
-use lightcone_app::task_link::note;
 use lightcone_app::task_link::smaller::Smaller;
+use lightcone_app::task_link::{self, note};
 use lightcone_course::protocols::task::FaultKind;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
@@ -146,11 +146,13 @@ fn ways_to_assign(page: Page, chosen: RwSignal<Draft>, id: Option<String>, note:
     let Some(id) = id else {
         return vec![el("p").text(say!("task-form.no-link")), el("div").class("row").child(save)];
     };
-    let link = address::base() + &note::link(&window().location().search().unwrap_or_default(), &id, &note);
+    let packed = chosen.with_untracked(|it| it.task.packed_text()).unwrap_or_default();
+    let query = window().location().search().unwrap_or_default();
+    let link = address::base() + &note::link(&query, &id, &note) + &task_link::texts::part(&packed);
     let status = el("span").attr("role", "status");
     let says = status.clone();
     let add = button("", move || {
-        made::add_task(&id, &note);
+        made::add_task(&id, &note, &packed);
         let teach = el("a").attr("href", &Route::Teach(TeachRoute::Plan).to_fragment());
         let _ = says
             .clone()

@@ -41,7 +41,7 @@ pub(super) fn sheet(page: Page) -> Vec<El> {
         vec![el("p").text(say!("share.whoever-opens-this-link")), facts(&run, characters, is_guided)]
     };
     let set_task = page
-        .read(|model| model.features().has_named_address)
+        .read(|model| model.features().is_composable)
         .then(|| button("", move || page.open(Dialog::SetTask)).text(say!("share.set-task")));
     own.push(
         el("div")

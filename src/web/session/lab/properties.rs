@@ -105,6 +105,12 @@ pub(super) fn verdicts(page: Page) -> El {
         .shows(move || rows.with(|rows| rows.iter().map(item).collect()))
 }
 
+/// Builds the number of messages that have been sent up to the moment on screen.
+fn message_count(page: Page) -> El {
+    let count = page.slow_part(|model| model.trace().messages());
+    el("span").class("message-count").text_by(move || say!("properties.messages", n = count.get()))
+}
+
 /// Builds the panel of the protocol `heading`, with the harmful violations first and the blocked properties next.
 pub(super) fn properties(page: Page, heading: &Heading) -> El {
     let rows = page.slow_part(|model| {
@@ -120,6 +126,7 @@ pub(super) fn properties(page: Page, heading: &Heading) -> El {
     let has_cluster = page.read(|model| protocol::current(model).is_some_and(|it| it.has_cluster_screen));
     let links = el("p")
         .class("protocol-links")
+        .maybe((heading.id == algorithm::ID).then(|| message_count(page)))
         .child(match heading.id {
             algorithm::ID => link("#sandbox", say!("properties.to-sandbox")),
             _ => link(&format!("#{}/{FIRST_STEP}", heading.lesson), say!("properties.to-lesson")),

@@ -2,7 +2,7 @@
 
 pub(super) mod code;
 pub(crate) mod content;
-mod editor;
+pub(crate) mod editor;
 pub(super) mod state;
 mod strike;
 

@@ -52,6 +52,10 @@ const ANY_SCENE_IN_LAB: &[SplitPoint] = &[SplitPoint::Lessons, SplitPoint::Lab];
 /// named here can do without the lessons' code, which has every scene.
 pub(crate) fn split_points(route: &Route) -> &'static [SplitPoint] {
     match route {
+        Route::Protocol(route) if route.needs_language() && route.needs_rules() => {
+            &[SplitPoint::Language, SplitPoint::Panels]
+        }
+        Route::Protocol(route) if route.needs_language() => &[SplitPoint::Language],
         Route::Protocol(route) if route.needs_rules() => &[SplitPoint::Panels],
         Route::Protocol(_) | Route::Debris { .. } => LAB,
         // The dialog waits for its own code.

@@ -46,12 +46,13 @@ pub(crate) fn task_note(id: &str) -> String {
     stored.split_once('\n').unwrap_or_default().1.to_owned()
 }
 
-/// Like [`add`], for a Lab task. The `note` replaces any earlier one.
-pub(crate) fn add_task(id: &str, note: &str) {
+/// Like [`add`], for a Lab task. The `note` replaces any earlier one. `packed` is the text of its algorithm, if it has one.
+pub(crate) fn add_task(id: &str, note: &str, packed: &str) {
     add(id);
     let mut list = draft();
     if let Some(entry) = list.entries.iter_mut().find(|entry| entry.id == id) {
         note.clone_into(&mut entry.note);
+        packed.clone_into(&mut entry.text);
     }
     store(&list.write());
 }

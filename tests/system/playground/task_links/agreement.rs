@@ -19,7 +19,7 @@ fn graded(id: &str, evidence: &str) -> Gradebook {
     let mut book = Gradebook::default();
     let text = format!("lightcone-hand-in 4\nname Ada\nlesson {id}\n- >solve+ {evidence}\nend\n");
     book.add("ada.txt".to_owned(), Ok(text));
-    book.grade_lesson(&lesson_file::read(&format!("{id}.md"), &task_link::text(id).unwrap()).unwrap());
+    book.grade_lesson(&lesson_file::read(&format!("{id}.md"), &task_link::text(id, &[]).unwrap()).unwrap());
     book
 }
 

@@ -40,7 +40,7 @@ fn every_task_has_a_hint_and_a_course_can_list_it_outside_the_module() {
     assert_eq!((list.entries.len(), list.problems), (ids.len(), Vec::new()));
     for id in ids {
         assert!(derived_lessons::is_built_in(id) && syllabus::find(id).is_none(), "{id}");
-        let report = lesson_file::lint(&format!("{id}.md"), &task_link::text(id).expect("a text"));
+        let report = lesson_file::lint(&format!("{id}.md"), &task_link::text(id, &[]).expect("a text"));
         assert_eq!(report.problems, [], "{id}");
         assert_eq!(protocol_task::brief(&opened_task(id)).expect("a task").hints.len(), 1, "{id}");
     }

@@ -68,7 +68,7 @@ fn points(id: &str, student: &Model) -> usize {
         "ada.txt".to_owned(),
         Ok(format!("lightcone-hand-in 4\nname Ada\nlesson {id}\n- >solve+ {evidence}\nend\n")),
     );
-    book.grade_lesson(&lesson_file::read(&format!("{id}.md"), &task_link::text(id).unwrap()).unwrap());
+    book.grade_lesson(&lesson_file::read(&format!("{id}.md"), &task_link::text(id, &[]).unwrap()).unwrap());
     book.rows()[0].points()
 }
 
@@ -83,7 +83,7 @@ fn teachers_commands_are_given_and_locked_and_the_faults_are_the_solution() {
     let task = draft::of_run(&teacher).unwrap().remove(0).task;
     let id = task.id().expect("an ID");
     assert!(id.starts_with("task-quorum-store-3") && task.target == 1, "{id}");
-    assert_eq!(task_link::text(&id), Ok(task.lesson_text("")));
+    assert_eq!(task_link::text(&id, &[]), Ok(task.lesson_text("")));
 
     let mut student = opened_task(&id);
     assert!(student.spec().dials().is_empty_run() && !is_solved(&student));
@@ -180,6 +180,6 @@ fn five_logs_and_a_timeout_fit_in_an_id() {
 
 #[test]
 fn stored_id_with_any_settings_keeps_its_task() {
-    let text = task_link::text(STORED).unwrap();
+    let text = task_link::text(STORED, &[]).unwrap();
     assert!(text.contains(&format!("```run\n{STORED_LINES}\n```")), "{text}");
 }

@@ -40,7 +40,7 @@ fn address_that_is_cut_anywhere_gets_the_error_of_a_task() {
         for cut in ("task".len()..id.len()).map(|length| &id[..length]) {
             let fragment = format!("#{cut}");
             let why = match Route::unknown_lesson(&fragment, &|_| None) {
-                Some(id) if task_link::is_damaged(id) => task_link::text(id).unwrap_err(),
+                Some(id) if task_link::is_damaged(id) => task_link::text(id, &[]).unwrap_err(),
                 _ => Link::parse(&fragment).unwrap_err().to_string(),
             };
             assert!(why.contains("mistyped or cut off"), "{cut}: {why}");
@@ -53,7 +53,7 @@ fn address_that_is_cut_anywhere_gets_the_error_of_a_task() {
 fn task_has_the_same_name_before_and_after_it_is_opened() {
     for id in task_link::BUILT_IN {
         let (name, brief) = (PathItem::Lesson(id).title(), protocol_task::brief(&opened_task(id)).unwrap());
-        assert!(task_link::text(id).unwrap().starts_with(&format!("# {name} (")), "{id}: {name}");
+        assert!(task_link::text(id, &[]).unwrap().starts_with(&format!("# {name} (")), "{id}: {name}");
         assert_eq!((brief.goal, brief.heading), (name, None));
     }
     assert_eq!(PathItem::Lesson("task-crdt-lost-gift").title(), "Lose a gift");

@@ -125,7 +125,7 @@ fn task_has_the_same_text_in_its_id_and_in_its_file() {
         let drafts = draft::of_run(&in_scenario(protocol, name)).expect("tasks");
         assert_eq!(Vec::from_iter(drafts.iter().map(|it| it.task.goal())), goals);
         for Draft { task, .. } in drafts {
-            assert_eq!(task_link::text(&task.id().expect("an ID")), Ok(task.lesson_text("")));
+            assert_eq!(task_link::text(&task.id().expect("an ID"), &[]), Ok(task.lesson_text("")));
         }
     }
 }
@@ -174,7 +174,7 @@ fn mistyped_or_truncated_id_is_reported_and_never_opens_another_task() {
         let other = if id.as_bytes()[place] == b'7' { "8" } else { "7" };
         for damaged in [id[..place].to_owned(), [&id[..place], other, &id[place + 1..]].concat()] {
             assert!(task_link::is_damaged(&damaged) && !derived_lessons::is_built_in(&damaged), "{damaged}");
-            assert!(task_link::text(&damaged).unwrap_err().contains("mistyped or cut off"), "{damaged}");
+            assert!(task_link::text(&damaged, &[]).unwrap_err().contains("mistyped or cut off"), "{damaged}");
         }
     }
     assert!(!task_link::is_damaged("task-1") && !task_link::is_task("task-ü"));

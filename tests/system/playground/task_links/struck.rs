@@ -193,7 +193,7 @@ fn stored_ids_keep_their_struck_rules_and_companions() {
             &["thruster.remedy = keys-in-one-step", "without.save-keys = on"],
         ),
     ] {
-        let text = task_link::text(id).unwrap();
+        let text = task_link::text(id, &[]).unwrap();
         assert_eq!(Vec::from_iter(text.lines().filter_map(|line| line.strip_prefix("set: "))), settings);
     }
 }

@@ -78,7 +78,7 @@ fn new_task_needs_a_failure_that_its_strike_causes() {
     let mut task = first_draft("quorum-store", "without-save-value").task;
     (task.kinds, task.target) = (vec![FaultKind::Lose, FaultKind::Crash], 3);
     let id = task.id().unwrap();
-    let text = task_link::text(&id).unwrap();
+    let text = task_link::text(&id, &[]).unwrap();
     assert!(id.starts_with("task-quorum-store-3") && text == task.lesson_text(""), "{id}");
     // The earlier formats give this text, and accept any failure.
     for (text, expected) in [(text.replace("cause: strike\n", ""), 1), (text, 0)] {
@@ -117,10 +117,22 @@ fn teacher_is_told_that_the_strike_plays_no_part() {
 }
 
 #[test]
+fn command_that_must_wait_cannot_take_a_locked_fault() {
+    let lines = "protocol: quorum-store\nset: at 420 ms Bob reads; lose 2nd send \"has\" at Replica 2\n\
+        shows: Linearizability breaks\nfaults: at most 3 of lose";
+    let mut student = opened_text(&text(lines));
+    let given = student.spec().tape;
+    perform(&mut student, &[Seek(("Bob", "ask", 0)), Command("Bob reads")]);
+    assert_eq!(student.spec().tape, given);
+    perform(&mut student, &[Command("Bob reads")]);
+    assert_ne!(student.spec().tape, given);
+}
+
+#[test]
 fn run_that_needs_only_timeouts_is_a_task() {
     let draft = first_draft("raft", "without-one-vote");
     assert!(draft.task.target == 0 && draft.summary().ends_with("needs no fault."), "{}", draft.summary());
-    let text = task_link::text(&draft.task.id().unwrap()).unwrap();
+    let text = task_link::text(&draft.task.id().unwrap(), &[]).unwrap();
     let mut student = opened_text(&text);
     assert!(student.spec().tape.actions().is_empty() && !is_solved(&student));
     perform(&mut student, &[Seek(("Vega", "RequestVote", 0))]);

@@ -39,7 +39,7 @@ impl<D: DialValue> Runs<D> {
     /// not contain logs.
     pub(super) fn of(beside: &Beside, spec: &RunSpec) -> Self {
         let run = |compared: &Arc<ComparedRunSpec>| match &compared.of {
-            ComparedRunSource::Scene { seed, settings, tape } => {
+            ComparedRunSource::Scene { seed, settings, tape, .. } => {
                 let mut run = spec.anew();
                 run.set(settings.clone()).ok()?;
                 run.tape = tape.clone();
@@ -51,13 +51,19 @@ impl<D: DialValue> Runs<D> {
         Self { runs: beside.rivals.iter().filter_map(run).collect(), axis: axis_number(beside.axis) }
     }
 
-    /// Validates the comparison runs and adds them to `view`.
-    pub(super) fn check(self, view: &mut View, spec: &RunSpec) -> Result<(), BadLink> {
+    /// Validates the comparison runs and adds them to `view`. `text` is the first run's algorithm, if `spec` has another.
+    pub(super) fn check(
+        self,
+        view: &mut View,
+        spec: &RunSpec,
+        mut text: Option<String>,
+    ) -> Result<(), BadLink> {
         if self.runs.len() > MAX_BESIDE {
             let runs = self.runs.len();
             return Err(BadLink::Impossible(say!("link.too-many-runs", runs, beside_most = MAX_BESIDE)));
         }
-        let runs = self.runs.into_iter().map(|run| run.check(spec)).collect::<Result<Vec<_>, _>>()?;
+        let runs =
+            self.runs.into_iter().map(|run| run.check(spec, text.take())).collect::<Result<Vec<_>, _>>()?;
         view.beside =
             Beside { rivals: runs.into_iter().map(Arc::new).collect(), axis: read_axis(self.axis)? };
         Ok(())
@@ -65,7 +71,7 @@ impl<D: DialValue> Runs<D> {
 }
 
 impl<D: DialValue> Run<D> {
-    fn check(self, own: &RunSpec) -> Result<ComparedRunSpec, BadLink> {
+    fn check(self, own: &RunSpec, text: Option<String>) -> Result<ComparedRunSpec, BadLink> {
         let impossible = |what: String| BadLink::Impossible(say!("link.of-other-run", what));
         let tape = read_tape(self.tape)?;
         let last = tape.actions().last().map_or(0, |action| action.after_turn);
@@ -80,7 +86,11 @@ impl<D: DialValue> Run<D> {
         spec.set(settings).and_then(|()| spec.check_limits()).map_err(|bad| impossible(format!("{bad}.")))?;
         spec.tape = tape;
         defaults.apply(&mut spec);
-        let of = ComparedRunSource::Scene { seed, settings: spec.settings().clone(), tape: spec.tape };
+        let text = own.algorithm_text().map(|own| text.unwrap_or_else(|| own.to_owned()));
+        let of = ComparedRunSource::Scene { seed, settings: spec.settings().clone(), tape: spec.tape, text };
+        if of.run(own).is_none() {
+            return Err(impossible(say!("link.its-fields-make-no").to_owned()));
+        }
         Ok(ComparedRunSpec { name: self.name, of })
     }
 }

@@ -1,7 +1,7 @@
 //! Optional view settings that extend the first version of the link format.
 //!
-//! Up to four sections follow the version 1 fields: the layout and cut, the overlays, the comparison runs, and the run's
-//! notes. Trailing sections with default values are omitted, so links that do not need them are unchanged.
+//! Up to five sections follow the version 1 fields: the layout and cut, the overlays, the comparison runs, the run's notes,
+//! and the algorithm of a pinned run. Trailing sections with default values are omitted, so links that do not need them are unchanged.
 //! Must not depend on the preceding fields.
 
 use lightcone_analysis::Frontier;
@@ -28,7 +28,10 @@ const COLLAPSES: u8 = 4;
 #[expect(private_bounds, reason = "the versions are known to links alone")]
 pub(crate) fn pack_with_view<T: Serialize, D: DialValue>(value: &T, view: &View, spec: &RunSpec) -> Vec<u8> {
     let (tail, marks) = (Tail::of(view), Marks::of(view));
-    if let Some(notes) = spec.notes() {
+    if let Some(text) = view.beside.rivals.first().and_then(|it| it.of.other_text(spec)) {
+        let notes = spec.notes().cloned().unwrap_or_default();
+        pack(&(value, tail, marks, Runs::<D>::of(&view.beside, spec), notes, text))
+    } else if let Some(notes) = spec.notes() {
         pack(&(value, tail, marks, Runs::<D>::of(&view.beside, spec), notes))
     } else if !view.beside.rivals.is_empty() {
         pack(&(value, tail, marks, Runs::<D>::of(&view.beside, spec)))
@@ -52,22 +55,25 @@ pub(crate) fn unpack_with_view<T: DeserializeOwned, D: DialValue>(
         Err(why) => why,
     };
     if let Ok((value, tail)) = unpack::<(T, Tail)>(packed) {
-        return Ok((value, ViewSections(tail, Marks::default(), Runs::default(), Notes::default())));
+        return Ok((value, ViewSections(tail, Marks::default(), Runs::default(), Notes::default(), None)));
     }
     if let Ok((value, tail, marks)) = unpack::<(T, Tail, Marks)>(packed) {
-        return Ok((value, ViewSections(tail, marks, Runs::default(), Notes::default())));
+        return Ok((value, ViewSections(tail, marks, Runs::default(), Notes::default(), None)));
     }
     if let Ok((value, tail, marks, runs)) = unpack::<(T, Tail, Marks, Runs<D>)>(packed) {
-        return Ok((value, ViewSections(tail, marks, runs, Notes::default())));
+        return Ok((value, ViewSections(tail, marks, runs, Notes::default(), None)));
     }
-    let (value, tail, marks, runs, notes) =
-        unpack::<(T, Tail, Marks, Runs<D>, Notes)>(packed).map_err(|_| why)?;
-    Ok((value, ViewSections(tail, marks, runs, notes)))
+    if let Ok((value, tail, marks, runs, notes)) = unpack::<(T, Tail, Marks, Runs<D>, Notes)>(packed) {
+        return Ok((value, ViewSections(tail, marks, runs, notes, None)));
+    }
+    let (value, tail, marks, runs, notes, text) =
+        unpack::<(T, Tail, Marks, Runs<D>, Notes, String)>(packed).map_err(|_| why)?;
+    Ok((value, ViewSections(tail, marks, runs, notes, Some(text))))
 }
 
 /// The optional view sections that follow the version 1 fields of a link or saved session.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ViewSections<D>(Tail, Marks, Runs<D>, Notes);
+pub(crate) struct ViewSections<D>(Tail, Marks, Runs<D>, Notes, Option<String>);
 
 #[expect(private_bounds, reason = "the versions are known to links alone")]
 impl<D: DialValue> ViewSections<D> {
@@ -76,7 +82,7 @@ impl<D: DialValue> ViewSections<D> {
         spec.set_notes(self.3);
         self.0.check(view, spec.setup().nodes_most())?;
         self.1.check(view)?;
-        self.2.check(view, spec)
+        self.2.check(view, spec, self.4)
     }
 }
 

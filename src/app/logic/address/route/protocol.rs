@@ -107,8 +107,12 @@ impl ProtocolRoute {
     /// Returns whether the protocol's rules must have loaded before the address can be opened.
     pub fn needs_rules(&self) -> bool {
         self.rule != RuleMode::Closed
-            || self.id == algorithm::ID
             || matches!(&self.run, Some(ProtocolRun::Scenario(id)) if id.starts_with(SCENARIO_PREFIX))
+    }
+
+    /// Returns whether the language of algorithms must have loaded before the address can be opened.
+    pub fn needs_language(&self) -> bool {
+        self.id == algorithm::ID
     }
 
     /// Returns the link in the address, including its `#`.

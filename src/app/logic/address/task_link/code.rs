@@ -9,6 +9,7 @@
 //! | 1 | The allowed kinds of fault, one bit each. |
 //! | 1 | The target. |
 //! | 2 | The property's [`tag`]. |
+//! | 16 | The hash of the text, if the protocol is an algorithm. |
 //! | 2 each | The tags of the settings. |
 //! | The rest | The given actions, if any. |
 //!
@@ -18,17 +19,20 @@
 
 pub(super) mod settings;
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 use data_encoding::Encoding;
 use data_encoding_macro::new_encoding;
+use lightcone_course::protocols::algorithm::digest;
 use lightcone_course::protocols::task::{FaultKind, Objective};
 use lightcone_course::protocols::{self, Protocol};
+use lightcone_course::scenes::algorithm;
 use lightcone_engine::sim::{Action, Codec, Tape};
 use lightcone_words::say;
 
-use super::{PREFIX, TaskSpec};
+use super::{PREFIX, TaskSpec, texts};
 
 pub(super) const LISTED_SETTINGS: char = '1';
 const ANY_SETTINGS: char = '2';
@@ -42,6 +46,8 @@ const BASE_32: Encoding = new_encoding! {
 pub(super) const CHECKSUM_LENGTH: usize = 6;
 /// The maximum length of an ID, safely below the limits of a hand-in (250) and of a SCORM objective (255).
 const MAX_LENGTH: usize = 200;
+/// The place of an algorithm's hash among the bytes.
+const HASH: Range<usize> = 6..22;
 const OBJECTIVES: [Objective; 3] = [Objective::Violate, Objective::Block, Objective::Restore];
 const UNLOCKED: u8 = 0b100;
 const NEEDS_STRIKE: u8 = 0b1000;
@@ -112,6 +118,7 @@ pub(super) fn write(task: &TaskSpec) -> Option<String> {
     let kinds = allowed.fold(0, |bits, (place, _)| bits | (1 << place));
     let mut bytes = vec![u8::try_from(task.version).ok()?, flags, kinds, task.target];
     bytes.extend(tag(&task.property.id));
+    bytes.extend(texts::stored(&task.protocol).iter().flat_map(|stored| digest(stored)));
     bytes.extend(listed.iter().flat_map(|setting| tag(setting)));
     bytes.extend(rest);
     let mut id = format!("{PREFIX}{}-{format}{}", task.protocol.heading.id, BASE_32.encode(&bytes));
@@ -119,26 +126,37 @@ pub(super) fn write(task: &TaskSpec) -> Option<String> {
     (id.len() <= MAX_LENGTH).then_some(id)
 }
 
+/// Iterates over the IDs of the protocols that can have tasks.
+pub(super) fn protocol_ids() -> impl Iterator<Item = &'static str> {
+    protocols::headings().iter().map(|it| it.id).chain([algorithm::ID])
+}
+
 /// Returns the ID of the protocol with which the task ID `id` begins.
 pub(super) fn protocol_of(id: &str) -> Option<&'static str> {
     let rest = id.strip_prefix(PREFIX)?;
     // One ID may begin with another, as `paxos-commit` does.
-    let ids = protocols::headings().iter().map(|it| it.id);
-    ids.filter(|protocol| rest.starts_with(protocol)).max_by_key(|protocol| protocol.len())
+    protocol_ids().filter(|protocol| rest.starts_with(protocol)).max_by_key(|protocol| protocol.len())
 }
 
-pub(super) fn read(id: &str) -> Result<TaskSpec, String> {
+pub(super) fn read(id: &str, packed: &[String]) -> Result<TaskSpec, String> {
     let damaged = || say!("set-task.damaged").to_owned();
     let (_, code) = without_checksum(id).and_then(|it| it.rsplit_once('-')).ok_or_else(damaged)?;
     // The checksum is right, so whatever cannot be read was written by a later release.
     let newer = || say!("set-task.newer").to_owned();
     let name = protocol_of(id).ok_or_else(newer)?;
-    let bytes = code
+    let mut bytes = code
         .strip_prefix([LISTED_SETTINGS, ANY_SETTINGS, WITH_OPTIONS])
         .and_then(from_digits)
         .ok_or_else(newer)?;
     let version = bytes.first().map(|it| u32::from(*it)).filter(|it| *it <= protocols::current_start(name));
-    let protocol = protocols::load_start(name, version.ok_or_else(newer)?)?;
+    let version = version.ok_or_else(newer)?;
+    let protocol = if name == algorithm::ID {
+        let stored = texts::find(bytes.get(HASH).ok_or_else(newer)?, packed);
+        bytes.drain(HASH);
+        texts::protocol(&stored.ok_or(say!("set-task.no-text"))?).ok_or_else(newer)?
+    } else {
+        protocols::load_start(name, version)?
+    };
     decode(protocol, code, &bytes).ok_or_else(newer)
 }
 

@@ -4,8 +4,10 @@ mod starts;
 
 use std::sync::Arc;
 
+use lightcone_course::protocols::algorithm::Algorithm;
 use lightcone_course::protocols::task::{Breach, FaultKind, GoalState, Objective, ProtocolTask, Role};
 use lightcone_course::protocols::{self, Property, Protocol, rules};
+use lightcone_course::scenes::struck::safeguard_of;
 use lightcone_course::scenes::{RunSpec, Verdict};
 use lightcone_engine::sim::Act;
 use lightcone_words::{say, translate};
@@ -44,7 +46,8 @@ pub fn of_run(model: &Model) -> Result<Vec<Draft>, String> {
     {
         return Err(say!("set-task.switches").to_owned());
     }
-    let properties = final_properties(open, &run);
+    let mut properties = final_properties(open, &run);
+    properties.retain(|it| it.id != Algorithm::ERROR);
     let (mut drafts, mut refusal) = (Vec::new(), None);
     let unbroken = starts::unbroken(model, &run);
     for property in properties.iter().filter(|it| is_broken(it)) {
@@ -54,7 +57,8 @@ pub fn of_run(model: &Model) -> Result<Vec<Draft>, String> {
         }
     }
     for (start, is_unlocked) in starts::earlier(model, open, &run) {
-        for (property, before) in properties.iter().zip(final_properties(open, &start)) {
+        for before in final_properties(open, &start) {
+            let Some(property) = properties.iter().find(|it| it.id == before.id) else { continue };
             let is_new = drafts.iter().all(|it: &Draft| it.task.property.id != property.id);
             if is_new && is_broken(&before) && property.verdict == Verdict::Holds {
                 let task = TaskSpec { is_unlocked, ..task_from(open, &start, property, Objective::Restore) };
@@ -129,7 +133,12 @@ fn differences(healthy: &RunSpec, run: &RunSpec) -> Vec<String> {
     for name in after.dials.keys() {
         let Ok((owner, dial)) = run.find_dial(name) else { continue };
         let value = after.dial(owner, dial);
-        if value != before.dial(owner, dial) && after.assume.get(owner) != Some(&true) {
+        // An edit may have removed a struck line.
+        let is_gone = |id: &str| run.algorithm().is_some_and(|it| it.strikes.iter().all(|own| own.id != id));
+        if value != before.dial(owner, dial)
+            && after.assume.get(owner) != Some(&true)
+            && !safeguard_of(name).is_some_and(is_gone)
+        {
             all.push(code::settings::line(name, dial, value));
         }
     }

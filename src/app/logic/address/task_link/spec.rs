@@ -10,7 +10,7 @@ use lightcone_course::protocols::{Property, Protocol};
 use lightcone_engine::sim::{Codec, Tape};
 use lightcone_words::{say, translate};
 
-use super::{STEP, code, struck};
+use super::{STEP, code, struck, texts};
 
 /// Everything that a student is told about a task. It holds no solution.
 #[derive(Clone, Debug)]
@@ -42,6 +42,11 @@ impl TaskSpec {
         code::write(self)
     }
 
+    /// Returns the [packed](texts) text of the task's algorithm, if it has one.
+    pub fn packed_text(&self) -> Option<String> {
+        Some(texts::pack(&texts::stored(&self.protocol)?))
+    }
+
     /// Returns the goal in a few words, such as "Violate Linearizability", with the rules that are struck out.
     pub fn goal(&self) -> String {
         struck::goal_without(&self.bare_goal(), &struck::by_settings(&self.protocol, &self.settings))
@@ -67,19 +72,30 @@ impl TaskSpec {
 
     /// Returns a name for the task's lesson file. Its stem becomes the lesson's ID, so different tasks get different names.
     pub fn file_name(&self) -> String {
-        format!("{}-task-{}.md", self.protocol.heading.id, code::checksum(&self.run_block()))
+        let blocks = self.run_block() + self.protocol.run.spec.algorithm_text().unwrap_or_default();
+        format!("{}-task-{}.md", self.protocol.heading.id, code::checksum(&blocks))
     }
 
     /// Returns the task as a lesson. A `question` that is not empty replaces the step's standard heading.
     pub fn lesson_text(&self, question: &str) -> String {
         let rules = self.stated_rules();
         let goal = struck::goal_without(&self.bare_goal(), &rules);
-        let title = say!("set-task.lesson-title", protocol = translate(self.protocol.heading.title), goal);
-        let heading = if question.is_empty() { goal } else { as_markdown(question) };
+        let title = say!("set-task.lesson-title", protocol = translate(&self.protocol.title), goal);
         let mut text = say!("set-task.property", name = self.property.name, says = self.property.says);
         if let Some(sentence) = struck::sentence(&rules) {
             text.extend(["\n\n", &sentence]);
         }
+        let (title, goal) = match self.protocol.run.spec.algorithm_text() {
+            // Its names and comments are the teacher's text, and not Markdown.
+            Some(source) => {
+                let longest = source.split(|it| it != '`').map(str::len).max().unwrap_or(0);
+                let fence = "`".repeat(longest.max(2) + 1);
+                text = format!("{}\n\n{fence}algo\n{}\n{fence}", escaped(&text), source.trim_end());
+                (as_markdown(&title), as_markdown(&goal))
+            }
+            None => (title, goal),
+        };
+        let heading = if question.is_empty() { goal } else { as_markdown(question) };
         lesson(&title, &heading, &text, &self.run_block())
     }
 
@@ -132,9 +148,13 @@ pub(super) fn lesson(title: &str, heading: &str, text: &str, lines: &str) -> Str
 
 /// Escapes a line of plain text. Braces become parentheses, because a lesson would read them as a measure or an ID.
 fn as_markdown(text: &str) -> String {
+    escaped(&text.replace('{', "(").replace('}', ")"))
+}
+
+fn escaped(text: &str) -> String {
     let mut escaped = String::new();
-    for character in text.replace('{', "(").replace('}', ")").chars() {
-        if "\\`*_[]<>&#~".contains(character) {
+    for character in text.chars() {
+        if "\\`*_[]<>&#~$".contains(character) {
             escaped.push('\\');
         }
         escaped.push(character);

@@ -33,6 +33,8 @@ pub struct GradedCourse {
     pub module: Option<ModuleMarker>,
     /// Whether this is the built-in course. It includes the whole module, in the edition that the learner used.
     pub is_built_in: bool,
+    /// The packed algorithms that the teacher has supplied for the course's tasks.
+    pub texts: Vec<String>,
 }
 
 /// Which hand-in files are graded against the grader's course. The rest are graded against the course named

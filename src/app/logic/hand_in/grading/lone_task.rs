@@ -17,11 +17,12 @@ impl GradedCourse {
     pub fn of_task(link: &str) -> Result<Self, String> {
         let link = link::without_punctuation(link.trim());
         let address = link.split_once('#').map_or(link, |(_, fragment)| fragment).trim();
+        let (address, texts) = task_link::texts::split(address);
         let id = address.split_once('/').map_or(address, |(id, _step)| id);
         if !task_link::is_task(id) {
             return Err(say!("assignment.no-task").to_owned());
         }
-        Ok(Self { lessons: vec![id_of(id)], ..Self::default() })
+        Ok(Self { lessons: vec![id_of(id)], texts, ..Self::default() })
     }
 
     /// Returns the ID of the task, if the course is nothing else.

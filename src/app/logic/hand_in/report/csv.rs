@@ -10,6 +10,7 @@ use lightcone_words::say;
 
 use super::remarks::Remark;
 use super::table;
+use crate::logic::address::task_link;
 use crate::logic::hand_in::grading::courses::course_name;
 use crate::logic::hand_in::{First, Gradebook, Mark, Outcome, Row, added_lessons, module_report};
 use crate::state::stored::editions::{Edition, RELEASES};
@@ -111,6 +112,8 @@ impl Gradebook {
         let is_for_task = row.is_for_assigned_task() || other_task.is_some();
         let mut left = Vec::from_iter(progress.lessons().filter(is_left));
         left.retain(|id| !is_for_task && !absent.contains(id));
+        let (textless, absent): (Vec<_>, Vec<_>) =
+            absent.into_iter().partition(|id| task_link::needs_text(id));
         let courses = row.named_course().zip(row.course.as_ref());
         let courses = courses.filter(|(named, own)| !is_for_task && named.differs_from(own));
         let listed = |ids: &[&str]| (!ids.is_empty()).then(|| list(ids));
@@ -134,6 +137,7 @@ impl Gradebook {
             }),
             listed(&left).map(|ids| say!("grade.other-lessons", ids)),
             listed(&absent).map(|ids| say!("grade.absent-lessons", ids)),
+            listed(&textless).map(|ids| say!("grade.absent-texts", ids)),
             listed(&row.mismatched).map(|ids| say!("grade.other-edition", ids)),
         ];
         problems.into_iter().flatten().collect::<Vec<_>>().join("; ")

@@ -4,6 +4,7 @@
 use lightcone_words::say;
 
 use super::module_report::Metric;
+use crate::logic::address::task_link;
 use crate::logic::hand_in::weights::Weights;
 use crate::logic::hand_in::{Gradebook, Row, derived_lessons};
 
@@ -101,6 +102,8 @@ impl Gradebook {
                 Some(id) => say!("doubt.another-task", id),
                 None => say!("doubt.another-course").to_owned(),
             })
+        } else if !absent.is_empty() && absent.iter().all(|id| task_link::needs_text(id)) {
+            Some(say!("grade.absent-texts", ids = self.name_lessons(&absent)))
         } else if !absent.is_empty() {
             Some(say!("doubt.absent", ids = self.name_lessons(&absent)))
         } else if !removed.is_empty() {

@@ -45,11 +45,17 @@ fn contrast_lines(calls: &[Call<'_>; 2]) -> Option<String> {
     }
     let (pinned, current) = (calls[0].lines()?, calls[1].lines()?);
     let (above, below) = (&pinned.first()?.line, &current.first()?.line);
-    if above.text != below.text {
+    // An edit may reword a handler's first line.
+    let is_edited = calls[0].replay.run.algorithm_text() != calls[1].replay.run.algorithm_text();
+    if above.text != below.text && !is_edited {
         return Some(say!("pin.other-statement", above = above.head, below = below.head));
     }
     let runs = calls.each_ref().map(|it| it.run);
     for (one, other) in pinned.iter().zip(&current) {
+        // After a line that an edit has added or removed, the lines no longer correspond.
+        if is_edited && one.line.text != other.line.text && pinned.len() != current.len() {
+            return None;
+        }
         if let Some(how) = contrast_tests([one, other], runs) {
             return Some(how);
         }

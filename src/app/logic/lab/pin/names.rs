@@ -77,6 +77,14 @@ fn joined(mut parts: Vec<String>) -> String {
 fn inputs(model: &Model, other: &RunSpec) -> Vec<String> {
     let run = model.session.spec();
     let (mut parts, mut flipped) = (Vec::new(), Vec::new());
+    if run.algorithm_text() != other.algorithm_text() {
+        let is_pinned = model.protocol.as_ref().is_some_and(|open| open.is_pinned);
+        parts.push(String::from(match is_pinned {
+            true if other.original_text() == run.algorithm_text() => say!("pin.original-text"),
+            true => say!("pin.pinned-text"),
+            false => say!("pin.edited-text"),
+        }));
+    }
     for entry in lightcone_faults::ALL {
         let (is_held, assumption) = (fit::is_held(run, entry.id), settings::switch_name(model, entry));
         if is_held != fit::is_held(other, entry.id) {

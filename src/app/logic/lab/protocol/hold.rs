@@ -9,7 +9,7 @@ use crate::{Model, Pace};
 
 /// Returns whether the open run can be ordered by hand. A task's or a drawing's cannot.
 pub(super) fn is_possible(model: &Model) -> bool {
-    model.features().has_named_address
+    model.features().is_composable
 }
 
 /// Returns whether the run is paused at or before the last step that the user has ordered by hand.

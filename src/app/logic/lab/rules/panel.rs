@@ -98,7 +98,7 @@ pub fn list_all(model: &mut Model, is_wanted: bool) {
 
 /// Returns whether the panel is the editor of the open algorithm.
 pub fn is_editing(model: &Model) -> bool {
-    model.page.rule.is_editing && model.session.spec().algorithm_text().is_some()
+    model.page.rule.is_editing && model.session.spec().algorithm_text().is_some() && !model.features().is_task
 }
 
 /// Turns the panel into the editor, or returns to the step's rule.

@@ -19,6 +19,12 @@ pub(super) fn restore(protocol: &Protocol, run: &RunSpec, struck: &[Safeguard]) 
     Some(Carrier::of(protocol, run, None).carry(restored))
 }
 
+/// Returns `run` with the text of which its algorithm is an edit and with nothing struck, unless it then suffers other faults.
+pub(super) fn unedited_run(protocol: &Protocol, run: &RunSpec) -> Option<RunSpec> {
+    let unedited = run.restored().with_algorithm_text(run.original_text()?)?;
+    Some(Carrier::of(protocol, run, None).carry(unedited)).filter(|it| it.has_same_faults).map(|it| it.run)
+}
+
 /// Returns `run` with the `struck` safeguards restored, unless it then suffers other faults and so proves nothing.
 pub(crate) fn restored_run(protocol: &Protocol, run: &RunSpec, struck: &[Safeguard]) -> Option<RunSpec> {
     restore(protocol, run, struck).filter(|it| it.has_same_faults).map(|it| it.run)

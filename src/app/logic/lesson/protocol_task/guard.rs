@@ -94,8 +94,12 @@ fn of_lesson(model: &mut Model, msg: LessonMsg) -> Option<LessonMsg> {
 }
 
 pub(super) fn refusal(model: &Model, run: &RunSpec) -> Option<String> {
-    let task = current(model)?;
-    Some(explain(task, &task.faults(run).breach?))
+    let open = open(model)?;
+    let faults = open.task.faults(run);
+    if faults.put_off > 0 && faults.put_off > open.task.faults(&open.run).put_off {
+        return Some(say!("protocol-task.put-off").to_owned());
+    }
+    Some(explain(&open.task, &faults.breach?))
 }
 
 pub(super) fn explain(task: &ProtocolTask, breach: &Breach) -> String {

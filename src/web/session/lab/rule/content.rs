@@ -5,15 +5,19 @@ use lightcone_app::lab::{algorithm, safeguards};
 use lightcone_app::{Model, Panel};
 use lightcone_engine::base::EventId;
 use lightcone_words::translate;
+use wasm_bindgen_futures::spawn_local;
 
-use super::{code, editor, state};
+use super::{code, state};
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el};
 use crate::kit::icons::{CLOSE, icon_button};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::lab::predict::{feedback, question};
 use crate::session::lab::switches::switch;
+use crate::session::on_demand::LANGUAGE;
 use crate::session::page::Page;
+use crate::shell::address;
 
 /// What the panel shows.
 #[derive(Clone, PartialEq)]
@@ -51,7 +55,7 @@ pub(crate) fn content(page: Page) -> Vec<El> {
         let subject = Subject::of(model);
         // The list keeps its scroll position when a safeguard is struck in it.
         let revision = (!matches!(subject, Subject::AllRules | Subject::Editor)).then(|| model.revision());
-        let text = algorithm::text(model).filter(|_| subject == Subject::AllRules).map(str::to_owned);
+        let text = (subject == Subject::AllRules).then(|| model.spec().algorithm_text().map(str::to_owned));
         (subject, revision, model.run_heading().map(|it| it.id), text)
     });
     let lists_all = move || subject.with(|it| it.0 == Subject::AllRules);
@@ -66,7 +70,7 @@ pub(crate) fn content(page: Page) -> Vec<El> {
         .has_by("hidden", move || is_asking() || is_editing())
         .text_by(move || if lists_all() { say!("rule.this-step") } else { say!("rule.all") }.to_owned());
     let name = say!("rule.close");
-    let controls = [list, editor::toggle(page), predict_switch(page).has_by("hidden", is_editing)];
+    let controls = [list, editor_toggle(page), predict_switch(page).has_by("hidden", is_editing)];
     let sheet = el("div")
         .class("rule-sheet")
         .class_by("lists-all", move || lists_all() || is_editing())
@@ -89,12 +93,37 @@ fn body(page: Page, subject: Subject) -> Vec<El> {
         Subject::Question(title) => (title, vec![question(page)]),
         Subject::Defence(note) => (note.title.clone(), vec![defence_note(&note)]),
         Subject::AllRules => (say!("rule.all").to_owned(), all_rules(page)),
-        Subject::Editor => return editor::view(page),
+        Subject::Editor => return LANGUAGE.view(|language| (language.editor)(page)),
     };
     // The body can scroll, so the keyboard must be able to reach it.
     let body =
         el("div").class("rule-body").attrs(&[("role", "group"), ("aria-label", &title), ("tabindex", "0")]);
     vec![el("h2").text(&title), body.children(parts)]
+}
+
+/// Builds the button that opens and closes the editor. In a built-in protocol, it opens that protocol's text.
+fn editor_toggle(page: Page) -> El {
+    let is_editing = page.part(panel::is_editing);
+    let is_offered = page.part(move |model| {
+        let has_text = algorithm::text(model).is_some()
+            || algorithm::built_in_text(model).is_some() && !page.is_embedded;
+        has_text && !predict::is_asking(model)
+    });
+    let flip = move || match page.read(algorithm::built_in_text) {
+        Some(text) => spawn_local(async move {
+            let language = LANGUAGE.load().await;
+            // The user may have left during the download.
+            if page.read(algorithm::built_in_text) == Some(text)
+                && let Some(fragment) = (language.address)(text)
+            {
+                address::go(&fragment);
+            }
+        }),
+        None => page.change(|model| panel::edit(model, !panel::is_editing(model))),
+    };
+    once(button("link to-editor", flip)).has_by("hidden", move || !is_offered.get()).text_by(move || {
+        if is_editing.get() { say!("algorithm.done") } else { say!("algorithm.edit") }.to_owned()
+    })
 }
 
 fn defence_note(note: &defence::Note) -> El {

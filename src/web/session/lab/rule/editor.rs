@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use lightcone_app::lab::algorithm;
-use lightcone_app::lab::rules::{panel, predict};
 use lightcone_course::protocols::algorithm::{EXAMPLE, Error, SUMMARY};
+use lightcone_course::protocols::catalogue::TEXTS;
 use lightcone_exercises::SourceError;
 
 use crate::kit::code_field::{self, CodeField};
@@ -19,30 +19,12 @@ use crate::kit::replacing::{Replacement, permit};
 use crate::kit::words::say;
 use crate::session::browser::drops;
 use crate::session::page::Page;
-use crate::shell::address;
 
 /// The delay between the last keystroke and running the text.
 const RUN_DELAY: Duration = Duration::from_millis(120);
 
 /// The ID under which a tab remembers the text that was running when it last edited its draft.
 const RUNNING: &str = "algorithm/running";
-
-/// Builds the button that opens and closes the editor. In a built-in protocol, it opens that protocol's text.
-pub(super) fn toggle(page: Page) -> El {
-    let is_editing = page.part(panel::is_editing);
-    let is_offered = page.part(move |model| {
-        let has_text = algorithm::text(model).is_some()
-            || algorithm::built_in_text(model).is_some() && !page.is_embedded;
-        has_text && !predict::is_asking(model)
-    });
-    let flip = move || match page.read(algorithm::built_in_text).map(algorithm::address) {
-        Some(Ok(fragment)) => address::go(&fragment),
-        _ => page.change(|model| panel::edit(model, !panel::is_editing(model))),
-    };
-    once(button("link to-editor", flip)).has_by("hidden", move || !is_offered.get()).text_by(move || {
-        if is_editing.get() { say!("algorithm.done") } else { say!("algorithm.edit") }.to_owned()
-    })
-}
 
 /// A handle to the open editor. Copies of this handle share state.
 #[derive(Clone, Copy)]
@@ -123,7 +105,7 @@ impl Editor {
     fn status(self) -> String {
         match self.mistake.get() {
             Some(Error { line, message, remedy, .. }) => say!("algorithm.mistake", line, message, remedy),
-            None if self.text.with(|text| algorithm::original(text) == Some(text) && text != EXAMPLE) => {
+            None if self.text.with(|text| TEXTS.iter().any(|it| it.1 == text)) => {
                 say!("algorithm.afresh").to_owned()
             }
             None => say!("algorithm.follows").to_owned(),
@@ -157,9 +139,13 @@ fn file_name(text: &str) -> String {
 }
 
 /// Builds the panel's title and body.
-pub(super) fn view(page: Page) -> Vec<El> {
+pub(crate) fn view(page: Page) -> Vec<El> {
     let editor = Editor::new(page);
-    let changed = Memo::new(move || editor.text.with(|text| algorithm::changed_lines(text)));
+    let original = page.part(|model| algorithm::original(model).map(str::to_owned));
+    let changed = Memo::new(move || {
+        let compare = |original: String| editor.text.with(|text| algorithm::changed_lines(&original, text));
+        original.get().and_then(compare).unwrap_or_default()
+    });
     let located =
         |Error { line, column, message, remedy }| SourceError { line, column, what: message, help: remedy };
     let field = CodeField {
@@ -183,8 +169,8 @@ pub(super) fn view(page: Page) -> Vec<El> {
     let own = picker.clone();
     let files = list_button("link", say!("algorithm.file"), "", Box::new(move || editor.file_items(&own)));
     let restore = move || {
-        if let Some(original) = editor.text.with_untracked(|text| algorithm::original(text)) {
-            editor.open(original.to_owned());
+        if let Some(original) = untrack(|| original.get()) {
+            editor.open(original);
         }
     };
     let tools = el("div").class("editor-tools").children(files).children([

@@ -2,7 +2,7 @@
 //! navigation below.
 
 use lightcone_app::beats::{self, BeatMsg};
-use lightcone_app::{LessonMsg, Msg, pacing};
+use lightcone_app::{LessonMsg, Msg, pacing, screen};
 use lightcone_course::lesson::sanitize::with_units_joined;
 use lightcone_diagram::Theme;
 
@@ -30,13 +30,14 @@ pub(super) fn send(page: Page, msg: BeatMsg) {
 /// Builds the heading for the current beat, a short narrated part of a lesson step. It shows the lesson's
 /// topic and the beat's sentence.
 pub(super) fn sentence(page: Page) -> El {
-    let sentence = page.part(|model| beats::view(model).unwrap_or_default().sentence);
+    let beat = page.part(|model| (model.lesson_id(), model.guide().step, beats::view(model)));
     let heading = step::new_heading().attrs(&[("aria-live", "polite"), ("aria-atomic", "true")]);
     let is_pending = page.part(pacing::is_outcome_pending);
     let heading = heading.class_by("is-pending", move || is_pending.get());
     let own = heading.raw().clone();
     follow(move || {
-        let sentence = sentence.get();
+        beat.with(|_| ());
+        let sentence = untrack(|| page.read(screen::beat_sentence)).unwrap_or_default();
         let (start, outcome) = pacing::split_at_outcome(&sentence.html);
         let html = [start, "<span class=\"beat-outcome\">", outcome, "</span>"].concat();
         own.set_inner_html(&page.glossary.with(|all| all.mark(&with_units_joined(&html))));

@@ -23,7 +23,7 @@ use crate::session::page::Page;
 use crate::session::page::grading::{Grading, Report, RosterFile};
 use crate::session::teach::{open_report, own_lessons};
 use crate::shell::library::lent::{self, Lent};
-use crate::shell::library::made;
+use crate::shell::library::{made, task_texts};
 
 /// The size in bytes up to which a dropped table is examined for a roster while no report is open.
 const MAX_EXAMINED: f64 = 1e6;
@@ -176,6 +176,7 @@ async fn check(mut book: Gradebook, against: Against, show: &dyn Fn(Grading) -> 
         lessons,
         module: course.module,
         is_built_in: !course.is_listed,
+        texts: Vec::new(),
     };
     let is_for_task = matches!(against, Against::Task(_));
     let (own, scope) = match against {
@@ -183,6 +184,7 @@ async fn check(mut book: Gradebook, against: Against, show: &dyn Fn(Grading) -> 
         Against::Scope(scope) => (course, scope),
         Against::Task(task) => (task, Scope::All),
     };
+    task_texts::note(own.texts.clone());
     let report = |says| show(Grading::Running(says));
     match driver::grade(&mut book, &own, scope, &mut Browser::new(&report)).await {
         Ok(()) => {}

@@ -29,6 +29,7 @@ fn names(run: &RunSpec) -> Vec<String> {
     for (_, ids) in SAFEGUARD_IDS.iter().filter(|(scene, _)| *scene == run.scene.id) {
         names.extend(ids.split_whitespace().map(struck::dial_name));
     }
+    names.extend(run.algorithm().iter().flat_map(|it| &it.strikes).map(|it| struck::dial_name(&it.id)));
     names
 }
 

@@ -4,10 +4,9 @@ use lightcone_diagram::aids::names;
 use lightcone_diagram::{Tone, words};
 use lightcone_engine::base::{MessageId, NodeId};
 
-use crate::Model;
-use crate::logic::lesson::plain;
-use crate::logic::presenter::Presenter;
-use crate::state::lesson::display::Sentence;
+use crate::logic::lesson::{beats, plain};
+use crate::presentation::picture::PictureCache;
+use crate::{LessonMsg, Model, Msg};
 
 /// The canvas size for rendering a view just to look up the colours of its node names. Any size that fits all
 /// the names gives the same colours.
@@ -19,11 +18,36 @@ const MAX_COMPARED: usize = 200;
 /// Opening and closing quotation marks of several languages.
 const QUOTES: [(char, char); 4] = [('“', '”'), ('„', '“'), ('«', '»'), ('"', '"')];
 
+/// A caption whose node names and quoted messages are coloured to match the picture.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Sentence {
+    /// The caption as safe HTML, with each coloured phrase in a `mark` element.
+    pub html: String,
+    /// The colours of the caption's `mark` elements, in order.
+    pub tones: Vec<Tone>,
+}
+
+/// Colours the caption of the beat on screen, if any. This may play the beat again, so call it once for each.
+pub fn beat_sentence(model: &Model) -> Option<Sentence> {
+    let beat = beats::view(model)?;
+    if !model.is_moving() {
+        return Some(Sentence::of(model, &beat.caption));
+    }
+    // The caption may name messages that have yet to be sent.
+    let (lesson, mut end) = (model.guide().lesson(model.lesson_id())?, Model::new(model.scene()));
+    end.update(Msg::Guide(LessonMsg::Show(true)));
+    end.update(Msg::Guide(LessonMsg::Calm(true)));
+    let step = end.lesson.begin((**lesson).clone(), Some(model.guide().step));
+    beats::show(&mut end, step, beat.index);
+    Some(Sentence::of(&end, &beat.caption))
+}
+
 impl Sentence {
     /// Highlights the current run's node names and quoted messages in `html`, which must be safe HTML.
-    pub(super) fn of(model: &Model, html: &str) -> Self {
+    fn of(model: &Model, html: &str) -> Self {
         let (mut sentence, mut rest) = (Self::default(), html);
-        let instrument = model.instrument_drawing(SIZE);
+        let instrument =
+            PictureCache::default().instrument(model, SIZE).and_then(Result::ok).map(|it| it.drawing);
         while let Some(first) = rest.chars().next() {
             let length = if let Some((label, length, tone)) = quoted_message(model, rest) {
                 sentence.html.extend(["<mark>", label, "</mark>"]);
