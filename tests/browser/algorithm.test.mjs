@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { code } from "./editor.mjs";
-import { openHandIn, savedHandIn } from "./hand-in.mjs";
+import { openHandIn, saved, savedHandIn } from "./hand-in.mjs";
 import { journey, openPage, pageTest } from "./harness.mjs";
 import { outOfSight } from "./sight.mjs";
 import { button, dialog, eventually, settled } from "./words.mjs";
@@ -47,6 +47,9 @@ then("the run follows an edit, which a link carries and one tap restores", async
   const other = await another({ hash: new URL(page.url()).hash, waitFor: ".rule-editor" });
   assert.equal(await code(other).text(), await code(page).text());
   await other.close();
+  const frame = await another({ query: "?embed", hash: new URL(page.url()).hash.replace("/edit", "") });
+  await eventually.match(() => headline(frame), /^Mutual exclusion is violated/);
+  await frame.close();
 
   await button(page, "Restore changed lines").dblclick();
   await eventually.equal(() => headline(page), "All properties hold.");
@@ -103,7 +106,7 @@ pageTest("a dropped file becomes a task, whose link, course and grader carry its
   await grader.page.getByText(/the grader has no algorithm that matches/).first().waitFor();
   await grader.page.locator(".task-link input").fill(link);
   await button(grader.page, "Grade against this task").click();
-  await grader.page.getByText("1 of 1").first().waitFor();
+  assert.match((await saved(button(grader.page, "Save the gradebook"))).text, /"Ada",100\.00,/);
   await grader.page.goto(course.href);
   await grader.page.locator("a.tile", { hasText: "Block Progress" }).waitFor();
 });

@@ -137,6 +137,20 @@ async function attend(profile, id, record = { core: {} }, launchPage = LAUNCH) {
 
 const scoreOf = (points, total = POINTS) => ({ core }) => core.score.raw !== "" && Math.abs(core.score.raw - (100 * points) / total) < 0.01;
 
+test("a task on an algorithm is scored and resumes, with no text in the record", async () => {
+  const launchPage = homework("algorithms", readFileSync(source("../golden/algorithm-course.txt"), "utf8"));
+  const first = await attend(await newProfile(), "ada", undefined, launchPage);
+  await first.course.locator("a.tile").first().click();
+  await first.course.getByRole("button", { name: /\bVote\b/ }).and(first.course.locator(".of-message")).first().press("Enter");
+  await first.course.getByRole("menuitem", { name: "Duplicate" }).click();
+  await first.reported(scoreOf(1, 3), "one point");
+  const record = await first.leave();
+  assert.ok(unpacked(record).length < 1000, unpacked(record));
+  const second = await attend(await newProfile(), "ada", record, launchPage);
+  await second.course.getByText(/^Solved\./).first().waitFor();
+  await second.leave();
+});
+
 test("progress, score and location are reported, resume in another browser, and do not leak to the next learner", async () => {
   const profile = await newProfile();
   // Each launch loads every lesson to count its points, so the small size uses two lessons, worth 5 and 6 points.

@@ -113,6 +113,8 @@ fn a_course_with_three_tasks_of_rafts_size_reaches_the_gradebook_and_scorm() {
         course += &format!("{id}\ntext: {packed}\n");
         work.push((id, student));
     }
+    // The browser's test of SCORM packages uses this course too.
+    expect_test::expect_file!["../../golden/algorithm-course.txt"].assert_eq(&course);
     let work = hand_in(&Vec::from_iter(work.iter().map(|(id, model)| (id.as_str(), model))));
     let record = work.clone().pack(4_096).unwrap();
     assert!(record.len() < 500 && !HandIn::is_partly_packed(&record), "{record}");
