@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { EXTENDED } from "./extended.mjs";
 import { journey, pageTest } from "./harness.mjs";
-import { button, eventually, switchOf } from "./words.mjs";
+import { outOfSight } from "./sight.mjs";
+import { button, eventually, settled, switchOf } from "./words.mjs";
 
 const LAPTOP = { guided: true, calm: true, hash: "#home/request-retry", viewport: { width: 1366, height: 657 } };
 const PHONE = { ...LAPTOP, hash: "#home/paxos", viewport: { width: 390, height: 664 }, touch: true };
@@ -46,6 +47,19 @@ then("a counter stops the replay that a tag lets through, and outlasts a reload"
   await eventually.equal(() => menu.inputValue(), "1");
   await switchOf(page, "The network is secure").click();
   await menu.waitFor({ state: "detached" });
+});
+
+then("a defence under every switch leaves the properties and the buttons in view", { hash: "#home/raft", waitFor: 'h1:text-is("Raft")', viewport: { width: 1366, height: 800 } }, async ({ page }) => {
+  for (const assumption of await page.locator(".switches").getByRole("switch").all()) {
+    if (await assumption.isChecked()) await assumption.click();
+  }
+  await eventually.ok(async () => (await page.locator(".switches .has-defence").count()) >= 5);
+  for (const height of [800, 657]) {
+    await page.setViewportSize({ width: 1366, height });
+    await settled(page);
+    assert.deepEqual(await outOfSight(page, [".properties li:first-child .claim-head"]), [], `${height} px`);
+    for (const name of ["Share", "Present", "Tools"]) await button(page, name).click({ trial: true });
+  }
 });
 
 pageTest("a slow reload keeps a change that several updates of the address have followed", LAPTOP, async ({ page }) => {

@@ -65,6 +65,14 @@ then("an exam survives a reload, syncs with a second tab, is marked when finishe
   await button(page, "1. Lamport clocks").waitFor();
 });
 
+then("a problem that is left blank is not recorded as a mistake", { hash: "#practice/exam/8/small/construct", waitFor: ".problem .lane" }, async ({ page }) => {
+  await button(page, "Finish").click();
+  await button(page, "Mark my answers").click();
+  await page.getByRole("heading", { name: "0 of 1 right" }).waitFor();
+  const tries = await page.evaluate(() => ["lamport", "vector", "construct"].map((kind) => localStorage[`lightcone-tried-${kind}`]?.[0]));
+  assert.deepEqual(tries, ["+", "-", undefined]);
+});
+
 then("a paper exam prints without its seeds, has a separate answer key, and can be restored from its file", { hash: "#teach", waitFor: ".to-exam" }, async ({ page, expectAccessible }) => {
   const printed = async () => {
     await page.getByRole("button", { name: "Print", disabled: false }).waitFor();

@@ -80,6 +80,21 @@ then("the front page links to Puzzles, Draw, Raft, Practice and Teach, and #home
   await eventually.equal(() => shownScene(page), "switches");
 });
 
+then("on a phone, each link beside the front page's title takes one line", { hash: "#home", waitFor: ".play-pitch" }, async ({ page }) => {
+  const before = page.viewportSize();
+  await page.setViewportSize({ width: 390, height: 664 });
+  await settled(page);
+  const lines = await page.locator(".play-pitch > a").evaluateAll((links) => links.map((link) => {
+    const text = new Range();
+    text.selectNodeContents(link);
+    return new Set([...text.getClientRects()].map(({ top }) => top)).size;
+  }));
+  assert.deepEqual(lines, [1, 1, 1]);
+  assert.deepEqual(await outOfSight(page, [".play-pitch > h1", ".play-pitch > a"]), []);
+  await page.setViewportSize(before);
+  await section(page, "Course").click();
+});
+
 then("lecture mode is controlled by keyboard, and Escape exits it", { hash: "#home", waitFor: ".play-pitch" }, async ({ page, expectAccessible }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
   await section(page, "Teach").click();

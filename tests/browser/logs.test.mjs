@@ -47,6 +47,8 @@ const then = journey("logs");
 then("a file that is dropped takes the place of the run, and the session comes back", async ({ page, expectAccessible, screenshot }) => {
   await step(page, 3);
   const scene = await shownScene(page);
+  const firstAxis = () => page.locator("label:has(> [name=axis])").first().textContent();
+  assert.equal(await firstAxis(), "True time");
   await drop(page, "letters.log", GOOD);
   await log(page).getByRole("heading", { name: "letters.log" }).waitFor();
   await eventually.match(() => status(page), /letters\.log\. It has 3 events on 2 hosts, and 0 errors/);
@@ -67,6 +69,7 @@ then("a file that is dropped takes the place of the run, and the session comes b
   await screenshot("log-good");
   // The table, the search and the inspector speak of the log.
   await tools(page);
+  assert.equal(await firstAxis(), "Order", "the log has no times");
   await button(page, "Table").click();
   await eventually.equal(() => rows(page).count(), 3);
   await eventually.match(() => rows(page).last().innerText(), /alice receives “hears” from bob/);

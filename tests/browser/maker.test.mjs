@@ -139,6 +139,28 @@ withOwn("lessons and a course list that are dropped with hand-ins serve only tha
   await startAgain(page);
 });
 
+withOwn("the offer to grade against the draft counts dropped lessons apart", async ({ page }) => {
+  const files = { "ada.hand-in.txt": "lightcone-hand-in 4\nname Ada\ncourse Week 3\nedition thruster\nedition extra\nlesson extra\n- ready+ answer 1\nend\n", "extra.md": OWN };
+  const offer = async () => {
+    await add(page, files);
+    const label = await dialog(page, "Grading report").getByRole("button", { name: /^Grade all hand-ins/ }).innerText();
+    await page.keyboard.press("Escape");
+    return label;
+  };
+  assert.equal(await offer(), "Grade all hand-ins against the dropped lesson files (1)");
+  await title(page).fill("Week 4");
+  await page.getByRole("checkbox", { name: /^Paxos/ }).check();
+  assert.equal(await offer(), "Grade all hand-ins against “Week 4” (lessons: 1) and the dropped lesson files (1)");
+  await startAgain(page);
+});
+
+// Packing a course is slow.
+if (EXTENDED) withOwn("a course without a title does not take the file name of the whole app", async ({ page }) => {
+  await page.getByRole("checkbox", { name: /^Paxos/ }).check();
+  assert.match(await download(page, "SCORM package"), /\/lightcone-course-scorm\.zip$/);
+  await startAgain(page);
+});
+
 withOwn("a course list and custom lessons produce the same SCORM package as the CLI, and its hand-ins are graded", async ({ page }) => {
   await addCourse(page);
   await eventually.ok(() => format(page, "Link").isDisabled());

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 import { code } from "./editor.mjs";
 import { BLANK, follow, journey } from "./harness.mjs";
-import { started } from "./waiting.mjs";
+import { settled, started } from "./waiting.mjs";
 import { button, eventually, section } from "./words.mjs";
 
 const then = journey("own work", { guided: true, calm: true });
@@ -28,11 +28,22 @@ then("edited code from a link survives a reload", { hash: LINKED, waitFor: "dial
 
 then("ticks from another tab appear", { hash: "#home/debris", waitFor: ".debris-sheet svg" }, async ({ page, another }) => {
   const other = await another(BLANK);
-  await other.evaluate(() => Object.assign(localStorage, { "lightcone-rescues": "reliable", "lightcone-solved-vector": "yes" }));
+  const screens = [
+    [undefined, ".debris-sheet svg", { "lightcone-rescues": "reliable" }, page.locator(".debris-tick:not([hidden])")],
+    ["#write=lamport", ".write-choice", { "lightcone-solved-vector": "yes" }, page.locator(".write-choice").getByRole("button", { name: /^✓/ })],
+    ["#step", ".game-target", { "lightcone-puzzle-twice": "3+hint" }, page.getByRole("link", { name: /^The payment, bug found/ })],
+    ["#practice", ".practice-kinds", { "lightcone-practised-lamport": "1/small" }, page.getByRole("link", { name: /^Lamport clocks.*1 solved/ })],
+    ["#practice/vector/7", ".problem .lane", { "lightcone-practised-vector": "1/small" }, page.locator(".practice-solved", { hasText: "1 solved" })],
+  ];
+  for (const [hash, screen, stored, tick] of screens) {
+    if (hash) await follow(page, hash);
+    await page.locator(screen).first().waitFor();
+    await settled(page);
+    assert.equal(await tick.count(), 0, screen);
+    await other.evaluate((stored) => void Object.assign(localStorage, stored), stored);
+    await eventually.equal(() => tick.count(), 1, screen);
+  }
   await other.close();
-  await eventually.equal(() => page.locator(".debris-tick:not([hidden])").count(), 1);
-  await follow(page, "#write=lamport");
-  await page.locator(".write-choice").getByRole("button", { name: /^✓/ }).waitFor();
 });
 
 then("a history entry reopens its own run", { hash: SCENARIO, waitFor: ".scenario-row [aria-current=true]" }, async ({ page }) => {
@@ -48,6 +59,16 @@ then("a history entry reopens its own run", { hash: SCENARIO, waitFor: ".scenari
   await started(page);
   assert.equal(await chosen.textContent(), "Bo adopts Rome");
   assert.equal(await hashOf(page), SCENARIO);
+});
+
+then("a step that opens before hashchange fires leaves the new address alone", { hash: "#five-outcomes/fallacy", waitFor: '#step-heading:has-text("Which fallacy")' }, async ({ page }) => {
+  const seen = await button(page, "Next").evaluate((next) => new Promise((changed) => {
+    addEventListener("hashchange", () => changed(location.hash), { once: true });
+    location.hash = "#course";
+    next.click();
+  }));
+  assert.equal(seen, "#course");
+  await page.locator(".module").first().waitFor();
 });
 
 then("Tab leads from a summary's heading to Next", { hash: "#thruster/summary", waitFor: ".moral" }, async ({ page }) => {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { EXTENDED } from "./extended.mjs";
 import { journey, pageTest } from "./harness.mjs";
-import { nodeAction, shownScene, tools, unfold } from "./lab.mjs";
+import { chooseScene, nodeAction, shownScene, tools, unfold } from "./lab.mjs";
 import { button, eventually, settled, switchOf, turn } from "./words.mjs";
 
 const LAPTOP = { guided: true, calm: true, viewport: { width: 1366, height: 657 } };
@@ -145,6 +145,12 @@ then("each drag of a slider is one undo step", async ({ page }) => {
     await button(page, "Undo").click();
     await eventually.equal(() => slider.inputValue(), expected);
   }
+});
+
+then("the gallery opens the sandbox with its editor in view", { hash: "#home/paxos", waitFor: 'h1:text-is("Paxos")' }, async ({ page }) => {
+  assert.equal(await button(page, "Tools").getAttribute("aria-expanded"), "false");
+  await chooseScene(page, "sandbox");
+  await page.locator(".sandbox .cm-editor").waitFor();
 });
 
 then("the arrow keys reach every message of a crowded diagram", { hash: "#home/raft/scenario=two-of-five-crash/all" }, async ({ page }) => {

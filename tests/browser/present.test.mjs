@@ -1,7 +1,7 @@
 /*! Tests a protocol's address and Present in the page. Native tests check that an address reproduces each run. */
 
 import assert from "node:assert/strict";
-import { journey, pageTest } from "./harness.mjs";
+import { follow, journey, pageTest } from "./harness.mjs";
 import { button, dialog, eventually, section, settled, share, started, switchOf, turn } from "./words.mjs";
 
 const COMMIT = { guided: true, calm: true, hash: "#home/two-phase-commit", viewport: { width: 1366, height: 657 } };
@@ -88,6 +88,20 @@ then("a long title leaves room for every caption on a phone", PHONE, async ({ pa
     assert.ok(await page.locator(".stage-headline").evaluate((it) => it.scrollHeight <= it.clientHeight), `step ${step}`);
     await page.keyboard.press("PageDown");
   }
+});
+
+then("a title on a laptop takes nothing from the picture or the headline", { hash: "#home/paxos/healthy", waitFor: 'h1:text-is("Paxos")', viewport: COMMIT.viewport }, async ({ page }) => {
+  const sizes = async (address, isTitled) => {
+    await follow(page, `#home/paxos/scenario=bo-adopts-rome${address}`);
+    await page.getByRole("heading", { name: "Is Rome chosen?" }).waitFor({ state: isTitled ? "visible" : "hidden" });
+    await page.getByRole("banner").waitFor({ state: address.endsWith("/show") ? "hidden" : "visible" });
+    await settled(page);
+    const { height } = await page.locator("canvas.space-time-picture").boundingBox();
+    return { height, font: await page.locator(".stage-headline > .stage-caption").evaluate((it) => getComputedStyle(it).fontSize) };
+  };
+  const title = `/title=${encodeURIComponent("Is Rome chosen?")}`;
+  assert.deepEqual(await sizes(title, true), await sizes("", false));
+  assert.equal((await sizes(`${title}/show`, true)).font, (await sizes("/show", false)).font);
 });
 
 then("Undo returns from a shared address after a reload", { hash: `${COMMIT.hash}/healthy`, waitFor: ".site-header", viewport: COMMIT.viewport }, async ({ page }) => {

@@ -27,6 +27,7 @@ const then = journey("problems", { guided: true });
 
 then("the problems of crossed-letters are solved by taps and drags", at("#crossed-letters/find-concurrent"), async ({ page, expectAccessible }) => {
   await MOUSE.tap(page, await spot(page, "b"));
+  await page.locator(".problem [aria-live]", { hasText: /^Selected: b\b/ }).waitFor({ state: "attached" });
   await button(page, "Check").click();
   await page.locator(".problem.is-wrong").waitFor();
   await page.getByText("If you view a solution, this step will not count as solved.").waitFor();

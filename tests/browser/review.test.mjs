@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { code } from "./editor.mjs";
 import { EXTENDED } from "./extended.mjs";
-import { journey, pageTest } from "./harness.mjs";
+import { follow, journey, pageTest } from "./harness.mjs";
 import { outOfSight } from "./sight.mjs";
 import { choose } from "./sketch.mjs";
 import { button, eventually, started, stored } from "./words.mjs";
@@ -51,6 +51,22 @@ then("a question plays with one tap and keeps its answer, and the list follows t
   await finding(page, "charge the card").first().waitFor({ state: "detached" });
   await finding(page, "If “POST /tickets” is sent again").first().waitFor();
   assert.equal(await guess.count(), 0);
+});
+
+then("pasting a diagram again opens the copy with its answers", DRAW, async ({ page }) => {
+  const text = TICKETS.replaceAll("Desk", "Counter");
+  const question = finding(page, /what stops “charge the card” from happening twice/);
+  await run(page, text);
+  await question.click();
+  await finding(page, "It is handled").click();
+  await stored(page);
+  await follow(page, "#draw");
+  await choose(page, "Examples", "Textbook exercise");
+  await choose(page, "Examples", "Paste Mermaid or PlantUML…");
+  await code(page).fill(text);
+  await eventually.match(() => code(page).text(), /Counter[^]*%% lightcone: .*handled/);
+  await button(page, "Run").click();
+  await page.locator(".findings").waitFor();
 });
 
 then("a tall diagram paints only the part around its window, wherever that is scrolled, and prints whole", DRAW, async ({ page }) => {

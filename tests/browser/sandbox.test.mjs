@@ -13,7 +13,7 @@ import { EXTENDED, firstUnlessExtended } from "./extended.mjs";
 import { saved } from "./hand-in.mjs";
 import { ALL, CLI, firstUnlessAll, journey, pageTest } from "./harness.mjs";
 import { mend } from "./player.mjs";
-import { button, eventually, fromExercises, until } from "./words.mjs";
+import { button, eventually, fromExercises, settled, until } from "./words.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -164,7 +164,7 @@ then("each lesson's program has the same trace in the page as on the command lin
   rmSync(folder, { recursive: true });
 });
 
-pageTest("a counterexample says how long its list is, if that is not its number of steps", SANDBOX, async ({ page }) => {
+pageTest("a counterexample says how long its list is, if that is not its number of steps, and leaves room for the code", SANDBOX, async ({ page }) => {
   await says(page, /./);
   await eventually.match(() => code(page).text(), /<= nodes\[0\]\.asked/);
   await code(page).fill((await code(page).text()).replace("<= nodes[0].asked", "< 3"));
@@ -172,6 +172,10 @@ pageTest("a counterexample says how long its list is, if that is not its number 
   await button(page, "Find a bug").click();
   await page.getByText(/takes 5 steps\..* The list below tells it in 7 sentences\./).waitFor();
   assert.equal(await page.locator(".orders .is-story > li > button").count(), 7);
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await settled(page);
+  const [editor, line] = await Promise.all([".cm-scroller", ".cm-line"].map((it) => page.locator(`.sandbox ${it}`).first().boundingBox()));
+  assert.ok(editor.height >= 10 * line.height, `the story leaves ${editor.height} px for lines of ${line.height} px`);
 });
 
 pageTest("Find a bug waits for the interpreter and finds the same counterexample as the CLI", { guided: true, hash: "#thruster", reducedMotion: "reduce" }, async ({ page, context }) => {

@@ -1,6 +1,7 @@
 /*! Tests solving a task on a protocol from its link. Native tests check the rules, and what the task locks. */
 
 import assert from "node:assert/strict";
+import { EXTENDED } from "./extended.mjs";
 import { saved, savedHandIn } from "./hand-in.mjs";
 import { pageTest } from "./harness.mjs";
 import { button, dialog, eventually } from "./words.mjs";
@@ -102,4 +103,12 @@ pageTest("the second tap of a double tap on a menu's item does not reach the dia
   });
   assert.deepEqual(reachesDiagram, { up: false, click: false });
   await page.getByText("Faults: 1, target 2").waitFor();
+});
+
+// Native tests check which addresses count as cut off.
+if (EXTENDED) pageTest("a link that is cut off in the teacher's sentence is reported", { guided: true, query: "?note-xd59hd=Why+does+Rome", expectProblems: true }, async ({ page, problems }) => {
+  await page.getByText(/This task’s link is mistyped or cut off/).first().waitFor();
+  assert.equal(new URL(page.url()).search, "");
+  // The page first looks for a teacher's lesson that is called `task`.
+  assert.deepEqual(problems.filter((it) => !it.includes("404")), []);
 });
