@@ -89,6 +89,21 @@ fn right_choice_is_what_the_node_did() {
 }
 
 #[test]
+fn right_choice_follows_a_strike_that_changes_what_a_branch_does() {
+    for (id, safeguard, done, omitted) in [
+        ("snapshot", "in-transit", "Leaves it out of the snapshot", "Counts it as in transit"),
+        ("ntp", "fastest", "Relies on this sample", "Relies on an earlier, faster sample"),
+    ] {
+        let model = reviewed(id, safeguard);
+        let replay = rules::replay(&model).unwrap();
+        let steps = (0..replay.calls.len()).filter_map(|index| replay.explain_call(index));
+        let right = Vec::from_iter(steps.flat_map(|step| step.choices).filter(|it| it.is_right));
+        let is_right = |text: &str| right.iter().any(|it| it.text.as_str() == text);
+        assert!(is_right(done) && !is_right(omitted), "{id}");
+    }
+}
+
+#[test]
 fn restarted_lock_that_sets_no_timer_does_not_time_the_lease() {
     let mut model = reviewed("lease", "expire");
     for act in [Act::Crash(NodeId(0)), Act::Restart(NodeId(0))] {
