@@ -66,6 +66,8 @@ pub struct Protocol {
     pub heading: Heading,
     /// The title of this protocol, which is the heading's unless a user has named it. Pass it to `translate`.
     pub title: Word,
+    /// The sentence that says what it does, which may be empty. Pass it to `translate`.
+    pub summary: Word,
     /// The healthy start, its picture, and the names of the settings.
     pub run: ShownRun,
     /// The titles and choices of the settings in `run.controls`.
@@ -105,6 +107,7 @@ impl Protocol {
         Self {
             heading,
             title: heading.title.into(),
+            summary: heading.summary.into(),
             run,
             settings: Vec::new(),
             lesson_dials: Vec::new(),

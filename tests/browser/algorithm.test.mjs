@@ -61,6 +61,15 @@ then("What if… finds the rules that matter, and opens the run of one", async (
   await eventually.match(() => headline(page), /Restoring the rule prevents this outcome/);
 });
 
+then("a text that replaces another leaves it among the drafts", async ({ page }) => {
+  await replace(page, "Lock server", "Mine");
+  await code(page).fill("title: Next\nrole Node: A\n  var n = 0\n");
+  await button(page, "File").click();
+  await page.getByRole("menuitem", { name: /^Next/ }).waitFor();
+  await page.getByRole("menuitem", { name: /^Mine/ }).click();
+  await eventually.match(() => code(page).text(), /^title: Mine$/m);
+});
+
 async function lose(page, label) {
   await page.getByRole("button", { name: label }).and(page.locator(".of-message")).first().press("Enter");
   await page.getByRole("menuitem", { name: "Lose" }).click();

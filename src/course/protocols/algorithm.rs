@@ -102,10 +102,10 @@ fn of_run(run: &RunSpec) -> Option<Arc<Protocol>> {
     if !header.title.is_empty() {
         protocol.title = header.title.clone().into();
     }
+    protocol.summary = header.summary.clone().into();
     for role in &algorithm.roles {
         for node in role.nodes.iter().map(|node| &algorithm.nodes[node.index()]) {
-            let name = (algorithm.roles.len() > 1).then_some(&role.name);
-            protocol.lanes.add(node, name, &role.shown[..role.shown.len().min(1)]);
+            protocol.lanes.add(node, Some(&role.name), &role.shown[..role.shown.len().min(1)]);
             let rows = Vec::from_iter(role.shown.iter().take(CARD_ROWS).map(Word::to_string));
             protocol.run.picture.cards.extend((!rows.is_empty()).then(|| (node.to_string(), rows)));
         }

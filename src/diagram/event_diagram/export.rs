@@ -9,15 +9,24 @@ use crate::shape::{Drawing, Font, Point};
 const MIN_GAP: f64 = 170.0;
 /// The length of an arrow that its label leaves uncovered in a vertical diagram, including its dots, in pixels.
 const ARROW_ENDS: f64 = 84.0;
+/// The factors by which a horizontal diagram may grow, so that no timestamp has to shrink.
+const STRETCHES: [f64; 3] = [1.25, 1.5, 2.0];
 
 impl EventDiagram {
     /// Draws the diagram and its title for a file, without shortening any text. The events of a horizontal diagram
     /// spread over `length` pixels, or more if they need it.
     pub fn export(self, is_vertical: bool, length: f64) -> Drawing {
-        let title = self.title.clone();
-        let size = (if is_vertical { 0.0 } else { length }, 0.0);
-        let viewport = Viewport { size, is_vertical, is_export: true, ..Viewport::default() };
-        finish(self.lay_out(&viewport).draw_still(), &title)
+        let lay_out = |length| {
+            let size = (if is_vertical { 0.0 } else { length }, 0.0);
+            self.clone().lay_out(&Viewport { size, is_vertical, is_export: true, ..Viewport::default() })
+        };
+        let mut layout = lay_out(length);
+        if !is_vertical && layout.has_uneven_stamps() {
+            let needed = layout.length;
+            let longer = STRETCHES.iter().map(|factor| factor * length).filter(|it| *it > needed);
+            layout = longer.map(lay_out).find(|it| !it.has_uneven_stamps()).unwrap_or(layout);
+        }
+        finish(layout.draw_still(), &self.title)
     }
 }
 

@@ -13,6 +13,12 @@ const DISTANCES: [f64; 10] = [3.0, 6.0, 9.0, 12.0, 15.0, 19.0, 23.0, 28.0, 34.0,
 const MARGIN: f64 = 2.0;
 
 impl Layout {
+    /// Returns whether some timestamps have had to shrink, and others have not.
+    pub(super) fn has_uneven_stamps(&self) -> bool {
+        let mut heights = self.stamps.iter().flatten().map(|stamp| stamp.height == SMALL_CELL.1);
+        heights.next().is_some_and(|first| heights.any(|is_small| is_small != first))
+    }
+
     /// Moves timestamps off the arrow segments in `legs`. The timestamps' boxes must be the last entries of
     /// `obstacles.boxes`, in event order.
     pub(super) fn uncover_arrows(&mut self, legs: &[(Point, Point)], obstacles: &mut Obstacles) {

@@ -89,10 +89,13 @@ fn a_violation_says_what_conflicts_and_blames_the_strike() {
         headline.ends_with("Restoring the rule prevents this outcome.")
             && safeguards::notice(&model).offers_comparison
     );
+    assert_eq!(safeguards::notice(&model).why.unwrap().1, "A client waits while another has the lock.");
+    let lines = rules::listed(&model).into_iter().flat_map(|it| it.handlers).flatten();
+    assert_eq!(lines.filter(|it| it.reason.starts_with("A client waits")).count(), 1);
     undo::undo(&mut model);
     strike(&mut model, "send Release to Vega");
     assert!(
-        protocol::properties(&model)[1].detail.starts_with("Bo is still waiting (Bo has state = waiting)")
+        protocol::properties(&model)[1].detail.contains("is still waiting for Bo (Bo has state = waiting)")
     );
 }
 
@@ -155,8 +158,42 @@ fn an_edit_is_not_blamed_for_what_the_original_suffers_too() {
     actions::apply(&mut model, &[Act::Crash(NodeId(2))]);
     algorithm::edit(&mut model, &edited(EXAMPLE, "leave to 60", "leave to 70")).unwrap();
     assert!(protocol::is_blocked(&model) && !headline(&model).contains("Restoring"), "{}", headline(&model));
-    algorithm::edit(&mut model, text("paxos")).unwrap();
-    assert_eq!(model.spec().original_text(), None);
+}
+
+#[test]
+fn another_algorithm_starts_afresh_and_a_variant_knows_its_built_in_text() {
+    let mut model = open(EXAMPLE);
+    actions::apply(&mut model, &[Act::Crash(NodeId(2))]);
+    algorithm::edit(&mut model, text("bully")).unwrap();
+    assert!(model.spec().original_text().is_none() && protocol::is_unchanged(&model));
+    assert!(protocol::inactive::names(&model).is_empty());
+    undo::undo(&mut model);
+    assert_eq!((algorithm::text(&model), crashes(&model)), (Some(EXAMPLE), 1));
+
+    let variant = edited(text("paxos"), "if highest ≠ none: value ← highest[2]", "value ← wish");
+    algorithm::edit(&mut model, &variant).unwrap();
+    safeguards::compare(&mut model);
+    let difference = pin::PinnedRun::of(&model, None).unwrap().summary(&model).difference;
+    assert!(difference.starts_with("First difference at 80 ms: Bo "), "{difference}");
+}
+
+#[test]
+fn a_node_that_has_restarted_does_not_seem_to_be_down() {
+    let mut model = open(text("paxos"));
+    model.dispatch(Msg::Seek(3));
+    for act in [Act::Crash, Act::Restart]
+        .map(|act| act(NodeId(3)))
+        .into_iter()
+        .chain([Act::Crash(NodeId(4)), Act::Restart(NodeId(4))])
+    {
+        actions::apply(&mut model, &[act]);
+        model.dispatch(Msg::Pause);
+    }
+    assert!(
+        headline(&model).contains("Lyra restarts") && !headline(&model).contains("Vega crashes"),
+        "{}",
+        headline(&model)
+    );
 }
 
 /// Chooses the entry of a node's menu that begins with `label`.

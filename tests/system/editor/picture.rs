@@ -33,6 +33,14 @@ fn timestamp_labels_never_overlap_in_random_diagrams() {
 }
 
 #[test]
+fn exported_textbook_exercise_has_timestamps_of_one_size() {
+    let source = include_str!("../../../src/app/logic/screens/editor/examples/textbook.txt");
+    let drawing = Editor::new(source, Stamps::Vector).drawing();
+    let heights = Vec::from_iter(of_class(&drawing, &["stamp"]).map(|it| bounds(it).height));
+    assert!(heights.len() > 10 && heights.iter().all(|it| (it - heights[0]).abs() < 0.5), "{heights:?}");
+}
+
+#[test]
 fn outage_without_a_restart_is_drawn_to_the_end_of_the_timeline() {
     for (source, lasts) in [("P -> Q\nQ crashes", true), ("P -> Q\nQ crashes\nQ restarts", false)] {
         let editor = Editor::new(source, Stamps::None);

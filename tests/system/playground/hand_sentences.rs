@@ -65,6 +65,17 @@ fn latency_is_reported_only_as_far_as_messages_have_suffered_it() {
 }
 
 #[test]
+fn variation_in_delay_is_not_said_to_exceed_the_length_of_a_run_by_hand() {
+    let steps = [("Ann", "Propose"), ("Vega", "“Prepare"), ("Lyra", "“Prepare"), ("Ann", "“Promise")];
+    let mut model = composed("paxos", &steps);
+    model.dispatch(Msg::Dial("latency.jitter".to_owned(), 300_000_000));
+    let (said, trace) = (effect::sentence(&model).unwrap(), model.trace());
+    let (millis, _) = said.split_once("up to ").and_then(|(_, rest)| rest.split_once(" ms")).expect(&said);
+    let length = trace.at(trace.events().last().unwrap()).0 as f64 / 1e6;
+    assert!(length < 20.0 && millis.parse::<f64>().expect(&said) <= length, "{length} ms: {said}");
+}
+
+#[test]
 fn partition_says_that_it_spares_messages_in_flight() {
     for (steps, is_said) in [(&[("Ann", "Propose")][..], true), (&[], false)] {
         let mut model = composed("paxos", steps);
@@ -81,6 +92,8 @@ fn loss_that_is_switched_on_before_the_first_command_shows_in_the_run() {
         let mut model = composed(id, &[]);
         let settings = model.spec().settings().dials.clone();
         fit::flip(&mut model, "reliable", false);
+        let (owner, loss) = model.spec().find_dial("reliable.loss").unwrap();
+        assert_eq!(model.settings().dial(owner, loss), 200_000, "{id}: 20%, in millionths");
         choose(&mut model, name, command);
         model.dispatch(Msg::ToEnd);
         assert!(model.trace().fates().any(|it| it.effect == "loss"), "{id}");

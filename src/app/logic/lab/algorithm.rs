@@ -1,6 +1,9 @@
 //! Edits the open algorithm, and opens a text as one. This code loads with the language.
 
-use lightcone_course::protocols::algorithm::{self, Algorithm, Error};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use lightcone_course::protocols::algorithm::{self, Algorithm, EXAMPLE, Error};
 use lightcone_course::protocols::catalogue::TEXTS;
 use lightcone_words::say;
 
@@ -8,6 +11,8 @@ use super::{address, protocol};
 use crate::Model;
 use crate::logic::address::route::{ProtocolRoute, ProtocolRun, RuleMode};
 
+/// The number of lines from which a text is more than a beginning.
+const MIN_LINES: usize = 4;
 /// The greatest number of pairs of lines that are compared after a keystroke.
 const MAX_COMPARISONS: usize = 1_000_000;
 
@@ -33,20 +38,29 @@ pub fn address(text: &str) -> Result<String, Error> {
     Ok(ProtocolRoute { run, rule: RuleMode::Edit, ..ProtocolRoute::bare(protocol.heading.id) }.to_fragment())
 }
 
-/// Gives the open algorithm another `text`, as one undo step. The user's actions stay with their events.
+/// Gives the open algorithm another `text`, as one undo step. The user's actions stay with their events, unless it
+/// is another algorithm altogether.
 ///
 /// # Errors
 /// Fails with the first mistake in the text, and leaves the run as it is. A mistake in a scenario is reported too, but
 /// does not keep the text from running.
 pub fn edit(model: &mut Model, text: &str) -> Result<(), Error> {
     let algorithm = Algorithm::parse(text)?;
-    if self::text(model).is_some_and(|running| running != algorithm.source()) {
+    let source = algorithm.source();
+    if let Some(running) = self::text(model).filter(|it| *it != source) {
+        let has_title = |run: &Arc<Algorithm>| run.header.title == algorithm.header.title;
+        let is_another =
+            is_replaced(running, source) && !model.session.spec().algorithm().is_some_and(has_title);
+        let original = original_of(model, source).map(str::to_owned);
         model.finish_rerun();
-        let source = algorithm.source();
-        let original =
-            original(model).filter(|it| changed_lines(it, source).is_some_and(|all| !all.is_empty()));
-        let run = model.spec().with_algorithm(algorithm, original);
-        protocol::rebuild(model, run, say!("algorithm.edited").to_owned());
+        if is_another {
+            let run = model.spec().anew().with_algorithm(algorithm, original.as_deref());
+            model.view.beside.rivals.clear();
+            protocol::replace(model, &run, say!("algorithm.replaced").to_owned(), false);
+        } else {
+            let run = model.spec().with_algorithm(algorithm, original.as_deref());
+            protocol::rebuild(model, run, say!("algorithm.edited").to_owned());
+        }
     }
     protocol::current(model).map_or(Ok(()), |open| algorithm::check_scenarios(open))
 }
@@ -57,6 +71,12 @@ pub fn original(model: &Model) -> Option<&str> {
     let run = model.session.spec();
     run.original_text()
         .or(text(model).filter(|_| run.algorithm().is_some_and(|it| !it.properties.is_empty())))
+}
+
+/// Returns the text of which `source` is an edit, if any: the running text's [`original`], or else a built-in one.
+fn original_of<'m>(model: &'m Model, source: &str) -> Option<&'m str> {
+    let mut known = original(model).into_iter().chain(TEXTS.map(|it| it.1)).chain([EXAMPLE]);
+    known.find(|it| changed_lines(it, source).is_some()).filter(|it| *it != source)
 }
 
 /// Returns the numbers of the lines of `text` that differ from `original`. The line after a deleted one counts. Returns
@@ -84,4 +104,11 @@ pub fn changed_lines(original: &str, text: &str) -> Option<Vec<u32>> {
     changed.extend((i < old.len()).then_some(new.len() as u32));
     changed.dedup();
     (2 * usize::from(common[0][0]) >= old.len().max(new.len())).then_some(changed)
+}
+
+/// Returns whether `new` lacks most lines of `old`, which is more than a beginning.
+pub fn is_replaced(old: &str, new: &str) -> bool {
+    let kept = BTreeSet::from_iter(new.lines().map(str::trim));
+    let lines = Vec::from_iter(old.lines().map(str::trim).filter(|line| !line.is_empty()));
+    lines.len() >= MIN_LINES && 2 * lines.iter().filter(|line| kept.contains(*line)).count() < lines.len()
 }

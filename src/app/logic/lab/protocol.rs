@@ -233,7 +233,7 @@ pub(crate) fn rebuild(model: &mut Model, run: RunSpec, status: String) {
 }
 
 /// Shows `run` as one undo step, up to its last step by hand if it `stays_held`. `status` describes the change.
-fn replace(model: &mut Model, run: &RunSpec, status: String, stays_held: bool) {
+pub(super) fn replace(model: &mut Model, run: &RunSpec, status: String, stays_held: bool) {
     model.view.selection = Selection::Nothing;
     model.view.second = None;
     model.change_run(ChangeKind::Edit, |model| {

@@ -32,8 +32,8 @@ pub struct Notice {
     pub struck: Vec<Safeguard>,
     /// The companion settings that differ from the healthy start, such as "No-op: Off".
     pub companions: Vec<String>,
-    /// The safeguard whose reviewed run is open, and the translated reason for the rule.
-    pub why: Option<(Safeguard, &'static str)>,
+    /// The safeguard whose absence the run shows, and the translated reason for the rule, if that is known.
+    pub why: Option<(Safeguard, String)>,
     /// Whether the run can be pinned against the same actions with the safeguards that it fails without.
     pub offers_comparison: bool,
     /// Whether each safeguard has a reviewed run.
@@ -78,8 +78,13 @@ pub fn notice(model: &Model) -> Notice {
             companions.push(text);
         }
     }
-    let why = reviewed(model).map(|(safeguard, run)| (safeguard.clone(), translate(run.why)));
-    let is_blamed = !blamed(model).is_empty() || blames_edits(model);
+    let blamed = blamed(model);
+    let why = match (reviewed(model), &blamed[..]) {
+        (Some((safeguard, run)), _) => Some((safeguard.clone(), translate(run.why).to_owned())),
+        (None, [only]) if !only.reason.is_empty() => Some((only.clone(), only.reason.to_string())),
+        (None, _) => None,
+    };
+    let is_blamed = !blamed.is_empty() || blames_edits(model);
     let offers_comparison = is_blamed && pin::is_offered(model) && !pin::is_on(model);
     let Features { has_named_address, is_task, .. } = model.features();
     Notice {

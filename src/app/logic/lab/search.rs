@@ -164,6 +164,15 @@ fn found(question: &Question, failure: &Failure, tried: Tried) -> Vec<String> {
     if failure.run.seed != question.run.seed {
         sentences.push(say!("find.other-seed", seed = failure.run.seed.0));
     }
+    let has_delay = failure.run.tape.actions().iter().any(|it| matches!(it.act, Act::Delay(..)));
+    if let Some(text) = failure.run.algorithm().filter(|it| has_delay && !it.header.faults.is_late) {
+        let most = text.header.max_delay;
+        sentences.push(if text.header.is_fifo {
+            say!("find.usual-delay", most)
+        } else {
+            say!("find.usual-reordering", most)
+        });
+    }
     if failure.faults > 1 && failure.survives_singles {
         sentences.push(say!("find.no-single", single = thousands(tried.single)));
     }

@@ -231,7 +231,7 @@ table! {
     FIGURE: Family = "figure-", Learner, Draft;
     /// A draft of an algorithm in pseudocode, by draft ID.
     ALGORITHM: Family = "algorithm-", Learner, Draft;
-    /// The packed algorithm of a Lab task that came with a link or a teacher's draft, by task ID.
+    /// The packed algorithm of a Lab task that was opened by its link or set in this browser, by a hash.
     TASK_TEXT: Family = "task-text-", Learner, Single;
     /// A draft of a program, by draft ID.
     PROGRAM: Family = "program-", Learner, Draft;

@@ -34,6 +34,7 @@ pub(super) fn intact(algorithm: &Algorithm, index: usize) -> CodeLine {
         test: line.test.clone().map(excerpt),
         action: action(algorithm, index, &[]),
         is_never_taken: false,
+        reason: line.comment.clone().into(),
         text,
     }
 }

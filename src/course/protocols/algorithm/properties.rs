@@ -67,8 +67,7 @@ fn eventually(run: &Evidence<'_>, index: usize) -> PropertyState {
     let waiting = match &witness.subjects[..] {
         [] if facts.is_empty() => translated!("algorithm.still-false").to_owned(),
         [] => return PropertyState::Pending(facts.join("; "), nodes),
-        [_] => say!("property.waits", names = names(run, &witness.subjects)),
-        _ => say!("property.wait", names = names(run, &witness.subjects)),
+        nodes => say!("algorithm.waits-for", names = names(run, nodes)),
     };
     let detail = if facts.is_empty() {
         waiting

@@ -28,12 +28,10 @@ pub(super) struct Book {
 impl Book {
     pub(super) fn of(algorithm: &Arc<Algorithm>) -> Self {
         let safeguard = |it: &Strike| {
-            Safeguard::new([
-                it.id.clone(),
-                title(it).into(),
-                algorithm.roles[it.role].name.clone(),
-                Word::default(),
-            ])
+            let role = algorithm.roles[it.role].name.clone();
+            let mut safeguard = Safeguard::new([it.id.clone(), title(it).into(), role, Word::default()]);
+            safeguard.reason = algorithm.lines[it.line].comment.clone().into();
+            safeguard
         };
         Self {
             algorithm: Arc::clone(algorithm),

@@ -28,6 +28,8 @@ pub struct CodeLine {
     pub action: Word,
     /// Whether the line is a branch that is never taken, because its whole test is struck out.
     pub is_never_taken: bool,
+    /// The author's comment on the line, or an empty string.
+    pub reason: Word,
 }
 
 impl CodeLine {

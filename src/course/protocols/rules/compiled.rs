@@ -120,6 +120,7 @@ impl Line {
             test: self.test().map(Word::new),
             action: self.action().into(),
             is_never_taken: self.is_never_taken(),
+            reason: Word::default(),
         }
     }
 }

@@ -64,6 +64,8 @@ pub struct Safeguard {
     pub role: Word,
     /// The ID of the property that fails without the rule, or an empty string if that is not known.
     pub property: Word,
+    /// The comment on the rule's line in an algorithm, or an empty string.
+    pub reason: Word,
     /// The dials and values without which striking the rule has no effect.
     pub companions: Vec<(&'static str, &'static str)>,
     /// The setting that strikes the rule, or `None` if `without.ID` does.
@@ -86,7 +88,7 @@ enum Setting {
 impl Safeguard {
     /// Creates a safeguard that its dial `without.ID` strikes.
     pub(in crate::protocols) fn new([id, title, role, property]: [Word; 4]) -> Self {
-        Self { id, title, role, property, companions: Vec::new(), setting: None }
+        Self { id, title, role, property, reason: Word::default(), companions: Vec::new(), setting: None }
     }
 
     fn combination(&self) -> Option<&'static checks::Combination> {

@@ -165,13 +165,18 @@ pub(crate) fn panel(page: Page) -> El {
     let foot = (is_guided && !page.is_embedded).then(|| {
         el("div").class("program-foot").children([guided::search(page), free_play::opener(page), assumptions])
     });
+    let help = (!page.is_embedded).then(|| {
+        let to_algorithm = el("a").class("to-algorithm").attr("href", "#home/algorithm/edit");
+        el("div")
+            .class("program-tools")
+            .children(reference::opener("link"))
+            .child(to_algorithm.text(say!("sandbox.to-algorithm")))
+    });
     el("section")
         .class("say sandbox")
         .attr("aria-label", say!("sandbox.title"))
         .child(el("div").class("program-head").child(el("h1").text(say!("sandbox.title"))).maybe(tools))
-        .maybe(
-            (!page.is_embedded).then(|| el("div").class("program-tools").children(reference::opener("link"))),
-        )
+        .maybe(help)
         .child(el("div").class("program").children(editor.view(RwSignal::new(false))))
         .maybe(foot)
 }

@@ -20,7 +20,7 @@ use crate::kit::words::say;
 use crate::kit::{dom, storage, texts};
 use crate::session::lab::search::content::{Slices, action_list};
 use crate::session::page::Page;
-use crate::shell::library::made;
+use crate::shell::library::{made, task_texts};
 use crate::shell::{address, share};
 
 /// The time that the browser gets to paint the form before the background checks begin.
@@ -146,7 +146,8 @@ fn ways_to_assign(page: Page, chosen: RwSignal<Draft>, id: Option<String>, note:
     let Some(id) = id else {
         return vec![el("p").text(say!("task-form.no-link")), el("div").class("row").child(save)];
     };
-    let packed = chosen.with_untracked(|it| it.task.packed_text()).unwrap_or_default();
+    let packed = chosen.with_untracked(|it| it.task.packed_text());
+    let packed = packed.inspect(|packed| task_texts::keep(packed)).unwrap_or_default();
     let query = window().location().search().unwrap_or_default();
     let link = address::base() + &note::link(&query, &id, &note) + &task_link::texts::part(&packed);
     let status = el("span").attr("role", "status");

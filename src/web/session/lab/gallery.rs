@@ -5,6 +5,7 @@ use lightcone_app::{PageMsg, Panel, Tab, lab};
 use wasm_bindgen_futures::spawn_local;
 
 use crate::kit::dialog::{head, sheet};
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el, follow, svg};
 use crate::kit::prelude::*;
 use crate::kit::split::SplitPoint;
@@ -29,7 +30,7 @@ pub(super) fn title(page: Page, is_open: RwSignal<bool>) -> El {
             page.arrange(PageMsg::Tab(Tab::Lesson));
         }
     });
-    let opener = button("to-gallery", move || is_open.set(true))
+    let opener = once(button("to-gallery", move || is_open.set(true)))
         .attrs(&[("aria-haspopup", "dialog"), ("title", say!("header.scene"))])
         .text(say!("gallery.open"));
     el("div")

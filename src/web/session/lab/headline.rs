@@ -1,7 +1,7 @@
 //! The Lab's headline and the text under it. Their height is fixed, so that the picture does not move when they
 //! change.
 
-use lightcone_app::lab::protocol::inactive;
+use lightcone_app::lab::protocol::{self, inactive};
 use lightcone_app::lab::{address, disks, drawing, effect, scenario};
 use lightcone_app::{Model, protocol_task, screen};
 use lightcone_course::scenes;
@@ -17,7 +17,7 @@ use crate::session::page::Page;
 /// Returns a view of the headline, which `caption` builds, and of the text under it. In a protocol or a drawing
 /// they share one box, so that a long headline can use the space that a short text leaves.
 pub(crate) fn headline(page: Page, caption: impl Fn() -> El + 'static) -> impl Fn() -> Vec<El> {
-    let open = page.part(|model| model.run_heading().map(|it| (it.id, it.summary)));
+    let open = page.part(|model| protocol::current(model).map(|it| (it.heading.id, it.summary.clone())));
     let shared =
         move |caption, text| vec![title(page), el("div").class("stage-headline").children([caption, text])];
     move || {
@@ -25,7 +25,7 @@ pub(crate) fn headline(page: Page, caption: impl Fn() -> El + 'static) -> impl F
         untrack(|| match open {
             None => vec![caption(), details(page, None)],
             Some((scenes::drawing::ID, _)) => shared(caption(), differences(page)),
-            Some((_, summary)) => shared(caption(), details(page, Some(translate(summary)))),
+            Some((_, summary)) => shared(caption(), details(page, Some(translate(&summary).to_owned()))),
         })
     }
 }
@@ -72,7 +72,7 @@ fn inactive_actions(page: Page) -> El {
 
 /// Builds the text that describes the selected dots, or else the effect of the user's last change. If there is
 /// nothing to report, it gives the protocol's `summary` and suggests something to try.
-fn details(page: Page, summary: Option<&'static str>) -> El {
+fn details(page: Page, summary: Option<String>) -> El {
     let selection = selection_sentence(page);
     let effect = page.spoken_part(effect::sentence);
     let says = Memo::new(move || selection.get().or_else(|| effect.get()));
@@ -82,7 +82,7 @@ fn details(page: Page, summary: Option<&'static str>) -> El {
     let instruction = page.part(protocol_task::instruction);
     let has_scenarios = page.part(|model| !scenario::offered(model).is_empty());
     let hint = move || if has_scenarios.get() { say!("lab.protocol-hint") } else { say!("lab.hint") };
-    let text = move || match (says.get().or_else(|| contradiction.get()), summary) {
+    let text = move || match (says.get().or_else(|| contradiction.get()), &summary) {
         (Some(says), _) => vec![el("span").text(&says)],
         (None, Some(summary)) => {
             vec![

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 
 use lightcone_app::storage_keys::TASK_TEXT;
 use lightcone_app::task_link;
+use lightcone_words::fnv;
 
 use super::{lent, made};
 use crate::kit::storage;
@@ -24,9 +25,9 @@ pub(crate) fn note(packed: Vec<String>) {
     });
 }
 
-/// Stores the `packed` text of the task `id`, since the address drops it.
-pub(crate) fn keep(id: &str, packed: &str) {
-    storage::set_setting(&TASK_TEXT.of(id), packed);
+/// Stores a `packed` text, since the address drops it.
+pub(crate) fn keep(packed: &str) {
+    storage::set_setting(&TASK_TEXT.of(&fnv::hash32(packed.as_bytes()).to_string()), packed);
 }
 
 /// Returns the packed text of the task `id`, if it needs one and the page has it.
@@ -35,9 +36,10 @@ pub(crate) async fn find(id: &str) -> Option<String> {
         return None;
     }
     let listed = [super::list().await.texts(), lent::get().list.unwrap_or_default().texts()].concat();
-    let stored = Vec::from_iter(storage::setting(&TASK_TEXT.of(id)));
+    let stored =
+        storage::names(&TASK_TEXT).iter().filter_map(|name| storage::setting(&TASK_TEXT.of(name))).collect();
     task_link::own_text(id, &[stored, listed].concat()).or_else(|| {
         let passing = [LINKED.with_borrow(Clone::clone), made::draft().texts()].concat();
-        task_link::own_text(id, &passing).inspect(|packed| keep(id, packed))
+        task_link::own_text(id, &passing).inspect(|packed| keep(packed))
     })
 }

@@ -32,7 +32,9 @@ impl<'a> Call<'a> {
 
 /// Says how the pinned run's call differs from the current run's, if it does.
 pub(super) fn contrast(calls: &[Call<'_>; 2]) -> Option<String> {
-    contrast_lines(calls).or_else(|| contrast_state(calls))
+    // The lines of two texts need not correspond.
+    let is_edited = calls[0].replay.run.algorithm_text() != calls[1].replay.run.algorithm_text();
+    if is_edited { contrast_state(calls) } else { contrast_lines(calls).or_else(|| contrast_state(calls)) }
 }
 
 /// Describes the first line of pseudocode at which the calls differ, if any. A handler also records values that its
@@ -45,17 +47,11 @@ fn contrast_lines(calls: &[Call<'_>; 2]) -> Option<String> {
     }
     let (pinned, current) = (calls[0].lines()?, calls[1].lines()?);
     let (above, below) = (&pinned.first()?.line, &current.first()?.line);
-    // An edit may reword a handler's first line.
-    let is_edited = calls[0].replay.run.algorithm_text() != calls[1].replay.run.algorithm_text();
-    if above.text != below.text && !is_edited {
+    if above.text != below.text {
         return Some(say!("pin.other-statement", above = above.head, below = below.head));
     }
     let runs = calls.each_ref().map(|it| it.run);
     for (one, other) in pinned.iter().zip(&current) {
-        // After a line that an edit has added or removed, the lines no longer correspond.
-        if is_edited && one.line.text != other.line.text && pinned.len() != current.len() {
-            return None;
-        }
         if let Some(how) = contrast_tests([one, other], runs) {
             return Some(how);
         }

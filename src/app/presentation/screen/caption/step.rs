@@ -6,7 +6,7 @@
 use lightcone_analysis::dots::Dots;
 use lightcone_diagram::defended;
 use lightcone_engine::base::{EventId, MessageId, TrueTime};
-use lightcone_engine::sim::{Act, Action, MessageState, Trace};
+use lightcone_engine::sim::{Act, Action, EventKind, MessageState, Trace};
 use lightcone_words::say;
 
 use super::{MAX_LOOKED_AT, brief, sentence};
@@ -69,9 +69,10 @@ impl Steps<'_> {
         let drawn = events_of(trace, turn).filter(|event| (self.is_drawn)(*event));
         let mut dots = Vec::from_iter(drawn.filter_map(|event| Some(self.dots.get(event)?.first)));
         dots.dedup();
-        // Several actions can follow one turn, but there is space only for the last one's dot.
+        // Several actions can follow one turn, but there is space only for two dots. A fault must not seem to last.
         if dots.len() > 2 {
-            dots.drain(1..dots.len() - 1);
+            let kept = usize::from(!matches!(trace.kind(dots[0]), EventKind::Crash | EventKind::Pause));
+            dots.drain(kept..dots.len() - 2 + kept);
         }
         let mut sentences = Vec::new();
         for first in dots {

@@ -15,7 +15,8 @@ const MAX_INLINE: usize = 8;
 /// Builds pseudocode without any marks or values, and without the procedures that it calls.
 pub(crate) fn plain_lines(page: Page, lines: &[CodeLine]) -> El {
     let own = lines.iter().filter(|line| line.call_depth == 0);
-    el("ol").class("rule-code").children(own.map(|line| with_text(page, el("li"), line, line.depth)))
+    let item = |line: &CodeLine| with_text(page, el("li"), line, line.depth).maybe(reason(line));
+    el("ol").class("rule-code").children(own.map(item))
 }
 
 /// Builds a handler as a step ran it, and a separate list for its procedures if they do not fit in it. `deciding` is
@@ -42,7 +43,7 @@ fn taken_line(page: Page, shown: &TracedLine, depth: usize, is_deciding: bool) -
     let (line, test) = (&shown.line, shown.test.as_deref());
     let (class, outcome) = match (shown.outcome, test) {
         (Outcome::Taken, _) if line.kind == LineKind::On => {
-            return with_text(page, el("li").class("is-head"), line, depth);
+            return with_text(page, el("li").class("is-head"), line, depth).maybe(reason(line));
         }
         (Outcome::Taken, Some(test)) => ("is-taken", say!("rule.taken-because", test)),
         (Outcome::Taken, None) => ("is-taken", say!("rule.taken").to_owned()),
@@ -61,7 +62,12 @@ fn taken_line(page: Page, shown: &TracedLine, depth: usize, is_deciding: bool) -
     if is_deciding {
         item = item.attr("data-deciding", "").child(spoken(say!("rule.deciding")));
     }
-    item
+    item.maybe(reason(line).filter(|_| shown.outcome != Outcome::Skipped))
+}
+
+/// Builds the author's comment on `line`, if it has one.
+fn reason(line: &CodeLine) -> Option<El> {
+    (!line.reason.is_empty()).then(|| el("small").class("rule-reason").text(&format!(" # {}", line.reason)))
 }
 
 /// Builds a test's result, followed by the `reason` for it. A screen reader gets both before the line instead.

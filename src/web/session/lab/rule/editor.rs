@@ -72,6 +72,9 @@ impl Editor {
     }
 
     fn type_in(self, text: String) {
+        if self.text.with_untracked(|old| algorithm::is_replaced(old, &text)) {
+            permit(Replacement::OpenProgram { editor_id: ALGORITHM, new: &text });
+        }
         drafts::keep(ALGORITHM, &text);
         self.running.with_value(|running| drafts::open(RUNNING, running));
         self.text.set(text.clone());
