@@ -27,6 +27,7 @@ pub fn lab() {
     sandbox::provide_workload_rules();
     protocols::provide_observations();
     struck::provide();
+    lab::loaded::provide_protocols();
     lab::loaded::provide_effects();
     lab::loaded::provide_fitting();
     picture::loaded::provide();

@@ -8,9 +8,8 @@ use lightcone_diagram::is_left_out;
 use lightcone_engine::base::EventId;
 use lightcone_words::say;
 
-use super::drawing;
+use super::{drawing, loaded};
 use crate::logic::queries;
-use crate::state::lab::protocol::Projection;
 use crate::{Model, Msg, Selection};
 
 /// Returns the dots on which cones and timestamps are based, or `None` if they count every event. Runs that
@@ -19,7 +18,7 @@ pub(crate) fn of(model: &Model) -> Option<Arc<Dots>> {
     if !are_shown(model) {
         return None;
     }
-    Projection::of(model).map(|projection| projection.dots)
+    loaded::projection(model).map(|projection| projection.dots)
 }
 
 /// Returns the labels of the events that the lesson on screen hides. Names, counts and causal paths leave those out.

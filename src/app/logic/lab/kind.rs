@@ -196,7 +196,10 @@ pub(crate) fn intercept(model: &mut Model, msg: Msg) -> Option<Msg> {
     match model.run_kind() {
         RunKind::Scene => Some(msg),
         RunKind::Satellites => debris::intercept(model, msg),
-        RunKind::Protocol(_) | RunKind::Drawing(..) => protocol::intercept(model, msg),
+        RunKind::Protocol(_) | RunKind::Drawing(..) => match loaded::PROTOCOLS.get() {
+            Ok(protocols) => (protocols.intercept)(model, msg),
+            Err(_) => Some(msg),
+        },
     }
 }
 
@@ -204,7 +207,11 @@ pub(crate) fn intercept(model: &mut Model, msg: Msg) -> Option<Msg> {
 pub(super) fn apply(model: &mut Model, acts: &[Act]) {
     match model.run_kind() {
         RunKind::Scene | RunKind::Satellites => actions::apply_to_scene(model, acts),
-        RunKind::Protocol(_) | RunKind::Drawing(..) => protocol::apply(model, acts),
+        RunKind::Protocol(_) | RunKind::Drawing(..) => {
+            if let Ok(protocols) = loaded::PROTOCOLS.get() {
+                (protocols.act)(model, acts);
+            }
+        }
     }
 }
 
@@ -214,7 +221,7 @@ pub(crate) fn outcome(model: &Model) -> Option<Caption> {
         RunKind::Scene | RunKind::Satellites => claims::outcome(model),
         RunKind::Drawing(..) => (loaded::EFFECTS.get().ok()?.headline_of_drawing)(model),
         RunKind::Protocol(_) => {
-            let mut caption = protocol::caption(model)?;
+            let mut caption = (loaded::PROTOCOLS.get().ok()?.caption)(model)?;
             caption.text.extend(
                 loaded::EFFECTS
                     .get()

@@ -5,12 +5,15 @@ use lightcone_course::protocols::{Property, Scenario};
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::MessageId;
 use lightcone_engine::late;
+use lightcone_engine::sim::Act;
 
-use super::rules::predict::questions;
-use super::{drawing, effect, fit, safeguards};
+use super::rules::predict::{self, questions};
+use super::{drawing, effect, fit, protocol, safeguards};
 use crate::logic::lesson::protocol_task;
 use crate::logic::queries::Caption;
+use crate::state::lab::edit::Edit;
 use crate::state::lab::predict::Question;
+use crate::state::lab::protocol::Projection;
 use crate::{Model, Msg};
 
 /// The functions that describe the effect of a change, for a run's caption and picture.
@@ -40,7 +43,42 @@ pub(super) struct Explainer {
     pub struck_start: fn(&Model) -> Option<RunSpec>,
 }
 
+/// The functions that control and describe an open protocol or drawing.
+#[derive(Clone, Copy)]
+pub(crate) struct Protocols {
+    pub intercept: fn(&mut Model, Msg) -> Option<Msg>,
+    pub act: fn(&mut Model, &[Act]),
+    pub edit: fn(&mut Model, &Edit),
+    pub caption: fn(&Model) -> Option<Caption>,
+    pub projection: fn(&Model) -> Option<Projection>,
+    pub question: fn(&Model) -> Option<String>,
+    pub answer: fn(&Model) -> Option<predict::Outcome>,
+}
+
+/// Makes `edit` in the open protocol or drawing.
+pub(super) fn edit(model: &mut Model, edit: &Edit) {
+    if let Ok(protocols) = PROTOCOLS.get() {
+        (protocols.edit)(model, edit);
+    }
+}
+
+/// Returns the projection of the open protocol's run, if any.
+pub(super) fn projection(model: &Model) -> Option<Projection> {
+    (PROTOCOLS.get().ok()?.projection)(model)
+}
+
 late! {
+    pub(crate) const PROTOCOLS: Late<Protocols> = Protocols {
+        intercept: protocol::intercept,
+        act: protocol::apply,
+        edit: protocol::edits::apply,
+        caption: protocol::caption,
+        projection: Projection::of,
+        question: predict::headline,
+        answer: predict::outcome,
+    };
+    pub fn provide_protocols;
+
     pub(super) const EFFECTS: Late<Effects> = Effects {
         sentence: effect::sentence,
         note: effect::note,

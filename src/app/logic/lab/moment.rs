@@ -5,9 +5,9 @@ use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::Engine;
 use lightcone_words::say;
 
-use super::protocol;
 use super::rules::{panel, predict};
 use super::scenario::{self, KeyEvent};
+use super::{loaded, protocol};
 use crate::logic::queries;
 use crate::state::lab::edit::When;
 use crate::{Model, ViewAs};
@@ -39,7 +39,7 @@ impl Moment {
             && !model.is_advancing()
         {
             Self::Selected(event)
-        } else if let Some(outcome) = predict::outcome(model) {
+        } else if let Some(outcome) = loaded::PROTOCOLS.get().ok().and_then(|it| (it.answer)(model)) {
             Self::Predicted(outcome.event)
         } else if model.view.view_as == ViewAs::Outside
             && let Some(event) = protocol::reported_violation(model)

@@ -7,7 +7,7 @@ use lightcone_words::say;
 
 use super::protocol::edits::{self, Edit, When};
 use super::protocol::{self, receive};
-use super::{actions, disks, moment, partition};
+use super::{actions, disks, loaded, moment, partition};
 use crate::logic::lesson::protocol_task;
 use crate::{Model, Msg};
 
@@ -98,7 +98,7 @@ pub fn apply(model: &mut Model, edit: &Edit) {
             model.dispatch(Msg::Act(act.clone()));
         }
         Edit::Act(When::Now, act) => actions::apply(model, std::slice::from_ref(act)),
-        _ => edits::apply(model, edit),
+        _ => loaded::edit(model, edit),
     }
 }
 

@@ -4,9 +4,9 @@ use lightcone_engine::base::{NodeId, Sort};
 use lightcone_engine::sim::Act;
 use lightcone_words::say;
 
-use super::actions;
 use super::moment::Moment;
-use super::protocol::edits::{self, Offer};
+use super::protocol::edits::Offer;
+use super::{actions, loaded};
 use crate::Model;
 use crate::state::lab::edit::{Edit, When};
 use crate::state::titles;
@@ -65,7 +65,7 @@ pub fn around(model: &Model, node: NodeId, when: When) -> Vec<Offer> {
 pub fn begin_at(model: &mut Model, when: When, act: Act) {
     match when {
         When::Now => begin(model, act),
-        When::Start | When::Event(_) => edits::apply(model, &Edit::Act(when, act)),
+        When::Start | When::Event(_) => loaded::edit(model, &Edit::Act(when, act)),
     }
 }
 

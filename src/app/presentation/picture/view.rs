@@ -102,7 +102,7 @@ impl Model {
             return harms(self, self.trace());
         }
         if self.features().has_properties {
-            return super::protocol::violations(self);
+            return super::loaded::PREVIEWER.get().map(|it| (it.violations)(self)).unwrap_or_default();
         }
         if let Some(of_order) = continued::harms(self) {
             return of_order;

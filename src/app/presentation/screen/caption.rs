@@ -12,7 +12,7 @@ use lightcone_words::{say, translate};
 
 use super::{Eyes, chosen_sentence, is_told_of_another_run, sentences_told};
 use crate::logic::lab::moment::Moment;
-use crate::logic::lab::{camera, claims, continued, dots, instrument, kind, rules, scenario};
+use crate::logic::lab::{camera, claims, continued, dots, instrument, kind, loaded, rules, scenario};
 use crate::logic::queries::searches::{sentences, story};
 use crate::logic::queries::subject::Subject;
 use crate::logic::queries::{Caption, cast};
@@ -31,7 +31,7 @@ const MAX_LOOKED_AT: usize = 2_000;
 /// answered step, or the latest visible event. Lessons describe the latest event only while the learner is
 /// single-stepping.
 pub fn caption(model: &Model) -> Caption {
-    if let Some(text) = rules::predict::headline(model) {
+    if let Some(text) = loaded::PROTOCOLS.get().ok().and_then(|it| (it.question)(model)) {
         return Caption { text, is_failure: false };
     }
     if let Some(told) = submission::caption(model)
