@@ -8,8 +8,9 @@ use lightcone_diagram::is_left_out;
 use lightcone_engine::base::EventId;
 use lightcone_words::say;
 
-use super::{drawing, loaded};
+use super::drawing;
 use crate::logic::queries;
+use crate::state::lab::protocol::Projection;
 use crate::{Model, Msg, Selection};
 
 /// Returns the dots on which cones and timestamps are based, or `None` if they count every event. Runs that
@@ -18,7 +19,7 @@ pub(crate) fn of(model: &Model) -> Option<Arc<Dots>> {
     if !are_shown(model) {
         return None;
     }
-    loaded::projection(model).map(|projection| projection.dots)
+    Projection::of(model).map(|projection| projection.dots)
 }
 
 /// Returns the labels of the events that the lesson on screen hides. Names, counts and causal paths leave those out.

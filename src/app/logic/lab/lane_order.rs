@@ -3,8 +3,8 @@
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{SpanKind, Trace};
 
-use super::loaded;
 use crate::Model;
+use crate::state::lab::protocol::Projection;
 
 /// Returns the lanes from top to bottom. Unless the user has ordered them, each side of a scenario's partition stays
 /// together, so that no message within one side passes through two walls.
@@ -12,7 +12,7 @@ pub(crate) fn of(model: &Model) -> Vec<NodeId> {
     let mut lanes = model.view.drawn_lanes();
     if lanes.is_empty() {
         lanes.extend(NodeId::first(model.trace().nodes()));
-        if let Some(projection) = loaded::projection(model)
+        if let Some(projection) = Projection::of(model)
             && !projection.keys.is_empty()
         {
             keep_together(&projection.whole, &mut lanes);

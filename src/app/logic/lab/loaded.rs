@@ -62,18 +62,13 @@ pub(super) fn edit(model: &mut Model, edit: &Edit) {
     }
 }
 
-/// Returns the projection of the open protocol's run, if any.
-pub(super) fn projection(model: &Model) -> Option<Projection> {
-    (PROTOCOLS.get().ok()?.projection)(model)
-}
-
 late! {
     pub(crate) const PROTOCOLS: Late<Protocols> = Protocols {
         intercept: protocol::intercept,
         act: protocol::apply,
         edit: protocol::edits::apply,
         caption: protocol::caption,
-        projection: Projection::of,
+        projection: Projection::compute,
         question: predict::headline,
         answer: predict::outcome,
     };

@@ -17,6 +17,11 @@ use crate::{Model, Panel};
 impl Projection {
     /// Returns the projection of the open protocol's run, if any.
     pub(crate) fn of(model: &Model) -> Option<Self> {
+        (loaded::PROTOCOLS.get().ok()?.projection)(model)
+    }
+
+    /// The body of [`Self::of`], which loads with the Lab.
+    pub(in crate::logic::lab) fn compute(model: &Model) -> Option<Self> {
         let (open, trace) = (model.protocol.as_ref()?, model.trace());
         let effects = loaded::EFFECTS.get().ok();
         let change = model.effect.as_ref().filter(|it| model.session.is_run_of(&it.run));
