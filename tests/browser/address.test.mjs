@@ -158,7 +158,7 @@ pageTest("an address that changes while the page starts is opened", { ...BLANK, 
 pageTest("an embedded puzzle continues in the Lab in a new tab", { guided: true, hash: "?embed#step/oven" }, async ({ page }) => {
   const [lab] = await Promise.all([page.waitForEvent("popup"), page.getByRole("button", { name: "Open in the Lab" }).click()]);
   await lab.locator(".lab-stage").getByRole("button", { name: /^Oven/ }).first().waitFor();
-  await eventually.doesNotMatch(() => lab.locator("body").innerText(), /The link|Opening the link|Opened the shared run|Show the link|assertion in/);
+  await eventually.doesNotMatch(() => lab.locator("body").innerText(), /The link|Opening the link|Opened the run|Show the link|assertion in/);
   await lab.close();
 });
 

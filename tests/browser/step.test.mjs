@@ -93,7 +93,7 @@ pageTest("the first puzzle is won and fixed by keyboard with animation enabled, 
   await button(page, "Break it").click();
   await button(page, "Open in the Lab").click();
   await page.getByRole("button", { name: "Tools" }).waitFor();
-  await eventually.doesNotMatch(() => page.locator("body").innerText(), /The link|Opening the link|Opened the shared run|line \d+:/);
+  await eventually.doesNotMatch(() => page.locator("body").innerText(), /The link|Opening the link|Opened the run|line \d+:/);
   await page.goBack();
   await says(page, /^You found the bug/);
 });
