@@ -23,7 +23,7 @@ fn every_late_constant_is_registered_by_a_split_point() {
     }
     defined.sort();
     let registered = as_if_split(|| {
-        [play, step, lab, panels, language, load_lessons, extras].iter().for_each(|load| load())
+        [play, step, lab, panels, language, load_lessons, extras].iter().for_each(|load| load());
     });
     // A name that is defined twice fails too, since one registration would hide the lack of the other.
     assert_eq!(defined, Vec::from_iter(BTreeSet::from_iter(registered)));

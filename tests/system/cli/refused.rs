@@ -31,8 +31,11 @@ fn invalid_argument_is_rejected_with_an_error_that_suggests_a_fix() {
     assert_rejected(&["run", scene, "--turns", "many"], &["--turns", "\"many\"", "whole number"]);
     assert_rejected(&["run", scene, "--turns", "-1"], &["--turns", "\"-1\""]);
     assert_rejected(&["run", scene, "--assume", "gravity=false"], &["\"gravity\"", "reliable"]);
-    assert_rejected(&["run", scene, "--assume", "reliable"], &["\"reliable\"", "ID=true"]);
-    assert_rejected(&["run", scene, "--assume", "reliable=perhaps"], &["reliable=perhaps", "true", "false"]);
+    assert_rejected(&["run", scene, "--assume", "reliable"], &["\"reliable\"", "ID=on"]);
+    assert_rejected(
+        &["run", scene, "--assume", "reliable=perhaps"],
+        &["reliable=perhaps", "neither on nor off"],
+    );
     assert_rejected(
         &["run", scene, "--dial", "reliable.gravity=1"],
         &["\"reliable.gravity\"", "reliable.loss"],
