@@ -1,6 +1,6 @@
 //! Measures how long each solution in `tests/challenges` takes to judge, on one thread and on all cores.
 //!
-//! Run `cargo bench --bench challenges` in this folder. The results are in `docs/development/performance.md`.
+//! Run `cargo bench --bench challenges` in this folder. The method is in `docs/development/performance.md`.
 
 mod common {
     #[expect(dead_code, reason = "it compares nothing")]

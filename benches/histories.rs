@@ -1,7 +1,7 @@
 //! Measures single-threaded consistency checking, from parsing to verdict, on the histories in
 //! `tests/histories` and on generated ones.
 //!
-//! Run `cargo bench --bench histories` in this folder. The results are in `docs/development/performance.md`.
+//! Run `cargo bench --bench histories` in this folder. The method is in `docs/development/performance.md`.
 
 mod common {
     pub mod histories;

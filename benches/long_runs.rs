@@ -1,6 +1,6 @@
 //! Measures the costs of a long run: seeking, memory use, hashing and causality queries.
 //!
-//! Run `cargo bench --bench long_runs` in this folder. The results are in `docs/development/performance.md`.
+//! Run `cargo bench --bench long_runs` in this folder. The method is in `docs/development/performance.md`.
 
 mod common {
     #[expect(dead_code, reason = "the turns are those of another benchmark")]

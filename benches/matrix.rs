@@ -1,6 +1,6 @@
 //! Measures the time to compute the whole fault matrix on one core, and to shrink a long failing run.
 //!
-//! Run `cargo bench --bench matrix` in this folder. The results are in `docs/development/performance.md`.
+//! Run `cargo bench --bench matrix` in this folder. The method is in `docs/development/performance.md`.
 
 mod common {
     #[expect(dead_code, reason = "`compare` is used by other benchmarks")]

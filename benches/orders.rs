@@ -1,7 +1,7 @@
 //! Measures the single-threaded throughput, in transitions per second, of searching the interleavings of
 //! built-in scenes.
 //!
-//! Run `cargo bench --bench orders` in this folder. The results are in `docs/development/performance.md`.
+//! Run `cargo bench --bench orders` in this folder. The method is in `docs/development/performance.md`.
 
 mod common {
     #[expect(dead_code, reason = "two things that take turns are another benchmark's")]

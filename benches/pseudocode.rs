@@ -1,6 +1,6 @@
 //! Compares the time of a turn of Paxos in pseudocode, compiled, and in the sandbox.
 //!
-//! Run `cargo bench --bench pseudocode` in this folder. The results are in `docs/development/performance.md`.
+//! Run `cargo bench --bench pseudocode` in this folder. The method is in `docs/development/performance.md`.
 
 use std::sync::Arc;
 use std::time::Duration;
