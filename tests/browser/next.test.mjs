@@ -36,7 +36,8 @@ pageTest("the learning path leads from a summary through a puzzle, and a later v
   await page.locator(".play-world[role=img]").waitFor();
 
   await page.getByRole("link", { name: "Course", exact: true }).click();
-  await page.getByText(/^Up next: Timeouts and silence, step \d of/).waitFor();
+  // The front page has the same sentence, and stays until the map has loaded.
+  await page.locator(".up-next").getByText(/^Up next: Timeouts and silence, step \d of/).waitFor();
   await expectAccessible({ include: ".up-next" });
   await button(page, "Continue").click();
   await page.getByText(/^The nodes in this lesson: .*\(satellite\)/).waitFor();
